@@ -161,7 +161,7 @@ public record LabelSelector(List<Requirement> requirements) {
     }
 
     /** Whether one of the selectors matches; an empty list is no restriction and matches too. */
-    static boolean anyOrNone(List<LabelSelector> selectors, Map<String, String> labels) {
+    public static boolean anyOrNone(List<LabelSelector> selectors, Map<String, String> labels) {
         if (selectors.isEmpty()) {
             return true;
         }
