@@ -38,6 +38,8 @@ public record ConfigProblem(Rule rule, String object, String field, String value
         DUPLICATE_EXPRESSION,
         /** A label name, label value or operator that Kubernetes does not accept. */
         BAD_SELECTOR,
+        /** A BFDProfile, Secret or community that is named is missing or of no use; another object can mend that. */
+        UNRESOLVED_REFERENCE,
         /** Everything else. */
         OTHER
     }

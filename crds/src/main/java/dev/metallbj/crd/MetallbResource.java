@@ -22,12 +22,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonDeserialize(using = JsonDeserializer.None.class) // not the one of HasMetadata, which chooses the class by kind
-public abstract sealed class MetallbResource implements HasMetadata, Namespaced
-        permits IPAddressPool, L2Advertisement, ServiceL2Status, ConfigurationState {
-    /** The API group of all our kinds. */
+public abstract class MetallbResource implements HasMetadata, Namespaced {
+    /** The API group of all our kinds but BGPSessionState. */
     public static final String GROUP = "metallb.io";
 
-    /** The version of all our kinds that is stored. */
+    /** The version that is stored, of all our kinds but BGPPeer. */
     public static final String VERSION = "v1beta1";
 
     private ObjectMeta metadata = new ObjectMeta();

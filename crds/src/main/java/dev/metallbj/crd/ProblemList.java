@@ -10,12 +10,12 @@ import java.util.List;
  * @param object as messages name it
  * @param all the problems of all objects; grows
  */
-record ProblemList(String object, List<ConfigProblem> all) {
-    void add(ConfigProblem.Rule rule, String field, String value, String explanation) {
+public record ProblemList(String object, List<ConfigProblem> all) {
+    public void add(ConfigProblem.Rule rule, String field, String value, String explanation) {
         all.add(new ConfigProblem(rule, object, field, value, explanation));
     }
 
-    void add(InvalidTextException problem, String field, String value) {
+    public void add(InvalidTextException problem, String field, String value) {
         add(problem.rule(), field, value, problem.explanation());
     }
 }

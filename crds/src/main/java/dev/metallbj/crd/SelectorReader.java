@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks selectors of one object and turns them into {@link LabelSelector}s; what is wrong goes into the list, the rest is still read. */
-final class SelectorReader {
+public final class SelectorReader {
     // Equal for selectors that say the same in the same way; a label and an In expression of one value are not the same
     // way.
     private record Meaning(Map<String, String> labels, List<Requirement> expressions) {}
@@ -22,12 +22,12 @@ final class SelectorReader {
 
     private final ProblemList problems;
 
-    SelectorReader(ProblemList problems) {
+    public SelectorReader(ProblemList problems) {
         this.problems = problems;
     }
 
     /** A list in which no selector may stand twice. */
-    List<LabelSelector> readList(String field, List<Selector> selectors) {
+    public List<LabelSelector> readList(String field, List<Selector> selectors) {
         Map<Meaning, Integer> seen = new HashMap<>();
         List<LabelSelector> read = new ArrayList<>(selectors.size());
         for (int i = 0; i < selectors.size(); i++) {

@@ -1,5 +1,5 @@
 /**
- * Texts of users on their way to people: into log lines, Events and conditions. Pure; any thread. Knows nothing of Kubernetes.
+ * Texts of users: durations as they write them, and what goes into log lines, Events and conditions. Pure; any thread. Knows nothing of Kubernetes.
  */
 @NullMarked
 package dev.metallbj.text;

@@ -1,6 +1,6 @@
 package dev.metallbj.crd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.metallbj.crd.VectorFile.objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
@@ -22,11 +21,8 @@ import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -38,7 +34,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,7 +47,6 @@ class PoolsVectorsTest {
     private static final String BLANKS = "blanks at the ends of a block do not count";
     private static final BigInteger MOST = BigInteger.valueOf(Long.MAX_VALUE);
     private static final Map<String, Integer> SKIPPED = new TreeMap<>(Map.of(MIXED, 0, EXACT, 0, BLANKS, 0));
-    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     @AfterAll
     static void printSkipped() {
@@ -62,7 +56,7 @@ class PoolsVectorsTest {
     @Test
     void addresses() throws IOException {
         int cases = 0;
-        for (JsonNode entry : vectors().get("addresses")) {
+        for (JsonNode entry : VectorFile.read("pools.json").get("addresses")) {
             String text = entry.get("address").asText();
             Optional<Rule> error = addressRule(entry);
             if (error.equals(Optional.of(Rule.BAD_CIDR)) && isReadWithoutBlanks(text)) {
@@ -85,7 +79,7 @@ class PoolsVectorsTest {
     @Test
     void configurations() throws IOException {
         int cases = 0;
-        for (JsonNode configuration : vectors().get("configurations")) {
+        for (JsonNode configuration : VectorFile.read("pools.json").get("configurations")) {
             String id = configuration.get("id").asText();
             ParsedConfig parsed = ConfigParser.parse(
                     objects(configuration, "pools", IPAddressPool.class),
@@ -335,24 +329,5 @@ class PoolsVectorsTest {
         List<String> texts = new ArrayList<>();
         array.forEach(element -> texts.add(element.asText()));
         return texts;
-    }
-
-    private static <T extends MetallbResource> List<T> objects(JsonNode configuration, String field, Class<T> type) {
-        List<T> objects = new ArrayList<>();
-        for (JsonNode object : configuration.path(field)) {
-            JsonNode metadata = ((ObjectNode) object.deepCopy()).without("spec");
-            objects.add(SERIALIZATION.convertValue(Map.of("metadata", metadata, "spec", object.path("spec")), type));
-        }
-        return objects;
-    }
-
-    private static JsonNode vectors() throws IOException {
-        Path file = Path.of(System.getProperty("vectors", "vectors"), "pools.json");
-        if (!Files.isReadable(file)) {
-            String reason = "skipped: no vectors at " + file + "; -Dvectors=DIR names their folder";
-            System.out.println("PoolsVectorsTest " + reason);
-            Assumptions.abort(reason);
-        }
-        return new ObjectMapper().readTree(Files.readString(file, UTF_8));
     }
 }

@@ -10,4 +10,10 @@ package dev.metallbj.config.bgp;
  * @param minimumTtl of packets of a multi-hop session, 1 to 254
  */
 public record BfdProfile(
-        String name, int receiveMillis, int transmitMillis, int detectMultiplier, boolean echo, boolean passive, int minimumTtl) {}
+        String name,
+        int receiveMillis,
+        int transmitMillis,
+        int detectMultiplier,
+        boolean echo,
+        boolean passive,
+        int minimumTtl) {}

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A {@code BGPPeer}: a router, and how the nodes talk to it.
  *
  * @param name of the custom resource
- * @param localAsn what the router is shown: {@code localASN}, or else {@code myASN}; 1 to 2^32-1
+ * @param localAsn what the router is shown: {@code spec.localASN}, or else {@code spec.myASN}; 1 to 2^32-1
  * @param routerId the BGP identifier; empty = chosen for the node
  * @param nodeSelectors nodes that have a session with it, ORed; empty = every node
  * @param multiHop {@code ebgpMultiHop}; chooses the kind of BFD
@@ -50,7 +50,12 @@ public record Peer(
      * @param password for TCP MD5 (RFC 2385), at most 80 bytes of UTF-8; empty = none
      */
     public record Transport(
-            Optional<IpAddress> address, String link, int port, Optional<IpAddress> source, String vrf, String password) {
+            Optional<IpAddress> address,
+            String link,
+            int port,
+            Optional<IpAddress> source,
+            String vrf,
+            String password) {
         /** The address, or else the interface. */
         public String router() {
             return address.map(IpAddress::toString).orElse(link);
@@ -70,7 +75,8 @@ public record Peer(
      * @param connect the longest pause between two attempts
      */
     public record Timers(Duration hold, Duration keepalive, Duration connect) {
-        public static final Timers DEFAULT = new Timers(Duration.ofSeconds(90), Duration.ofSeconds(30), Duration.ofSeconds(30));
+        public static final Timers DEFAULT =
+                new Timers(Duration.ofSeconds(90), Duration.ofSeconds(30), Duration.ofSeconds(30));
     }
 
     public Peer {

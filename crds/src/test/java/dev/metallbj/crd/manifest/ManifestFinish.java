@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.BgpResource;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +33,49 @@ final class ManifestFinish {
         schema.put("description", kind.getAnnotation(JsonClassDescription.class).value());
         addMissingFields((ObjectNode) schema.get("properties"));
         finishSchemas(schema);
+        if (version.get("additionalPrinterColumns").isEmpty()) {
+            version.remove("additionalPrinterColumns");
+        }
+        if (BgpResource.class.isAssignableFrom(kind) || kind.equals(ServiceBGPStatus.class)) {
+            keepUnknownFields(schema);
+        }
+        if (kind.equals(BGPPeer.class)) {
+            ((ArrayNode) manifest.at("/spec/versions")).insert(0, olderPeer(version));
+        }
+    }
+
+    /**
+     * These kinds may have been stored without a schema, and the API server drops on reading what the schema has no place for: also the keys of a map
+     * that stands where a text belongs. The webhook refuses unknown fields in its stead.
+     */
+    private static void keepUnknownFields(JsonNode schema) {
+        if (schema instanceof ObjectNode object) {
+            object.put("x-kubernetes-preserve-unknown-fields", true);
+            keepUnknownFields(schema.path("items"));
+            keepUnknownFields(schema.path("additionalProperties"));
+            for (Map.Entry<String, JsonNode> property :
+                    schema.path("properties").properties()) {
+                if (!List.of("apiVersion", "kind", "metadata").contains(property.getKey())) {
+                    keepUnknownFields(property.getValue());
+                }
+            }
+        }
+    }
+
+    /**
+     * With the same fields, so that nothing is lost through it. No conversion is named: without a word the API server changes nothing but the
+     * version, and whoever applies the definition over one with a webhook, MetalLB's or the chart's, leaves that alone.
+     */
+    private static ObjectNode olderPeer(ObjectNode stored) {
+        ObjectNode older = stored.deepCopy()
+                .put("name", "v1beta1")
+                .put("storage", false)
+                .put("deprecated", true)
+                .put("deprecationWarning", "metallb.io/v1beta1 BGPPeer is deprecated; use metallb.io/v1beta2");
+        ((ObjectNode) older.at("/schema/openAPIV3Schema/properties/spec/properties/peerPort"))
+                .put("minimum", 0)
+                .remove("default");
+        return older;
     }
 
     /** Short things first, the schema last. */
@@ -37,7 +83,16 @@ final class ManifestFinish {
         sortKeys((ObjectNode) manifest.get("spec"), List.of("group", "scope", "names", "conversion"));
         for (JsonNode version : manifest.at("/spec/versions")) {
             ObjectNode object = (ObjectNode) version;
-            sortKeys(object, List.of("name", "served", "storage", "subresources", "additionalPrinterColumns"));
+            sortKeys(
+                    object,
+                    List.of(
+                            "name",
+                            "served",
+                            "storage",
+                            "deprecated",
+                            "deprecationWarning",
+                            "subresources",
+                            "additionalPrinterColumns"));
             for (JsonNode column : version.path("additionalPrinterColumns")) {
                 sortKeys((ObjectNode) column, List.of("name", "type", "jsonPath", "priority"));
             }
@@ -109,6 +164,7 @@ final class ManifestFinish {
                 field.put("x-kubernetes-list-type", "map");
                 field.putArray("x-kubernetes-list-map-keys").add("type");
             }
+            case "dynamicASN" -> field.putArray("enum").add("internal").add("external");
             case "lastTransitionTime" -> field.put("format", "date-time");
             case "weight" -> field.put("format", "int32");
             default -> {

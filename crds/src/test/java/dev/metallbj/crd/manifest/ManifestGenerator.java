@@ -10,6 +10,12 @@ import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.crd.ServiceL2Status;
+import dev.metallbj.crd.bgp.BFDProfile;
+import dev.metallbj.crd.bgp.BGPAdvertisement;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.BGPSessionState;
+import dev.metallbj.crd.bgp.Community;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,8 +37,17 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>Lives among the tests because neither program needs it. {@code make crds} runs it; the output depends on the classes alone.
  */
 public final class ManifestGenerator {
-    private static final List<Class<? extends MetallbResource>> KINDS =
-            List.of(IPAddressPool.class, L2Advertisement.class, ServiceL2Status.class, ConfigurationState.class);
+    private static final List<Class<? extends MetallbResource>> KINDS = List.of(
+            IPAddressPool.class,
+            L2Advertisement.class,
+            ServiceL2Status.class,
+            ConfigurationState.class,
+            BGPPeer.class,
+            BGPAdvertisement.class,
+            Community.class,
+            BFDProfile.class,
+            ServiceBGPStatus.class,
+            BGPSessionState.class);
 
     private static final String HEADER =
             "# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.\n";
@@ -72,9 +87,6 @@ public final class ManifestGenerator {
             ObjectNode manifest = YAML.valueToTree(fromClass(kind));
             ManifestFinish.complete(kind, manifest);
             add(manifest, files);
-        }
-        for (StoredOnlyKind kind : StoredOnlyKind.ALL) {
-            add(YAML.valueToTree(kind.manifest()), files);
         }
         return files;
     }

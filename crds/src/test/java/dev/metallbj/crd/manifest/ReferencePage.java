@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The tables of {@code docs/configuration.md}: every field of every kind that is acted on, from the definitions that {@link ManifestGenerator} makes. A
+ * The tables of {@code docs/configuration.md}: every field of every kind, from the definitions that {@link ManifestGenerator} makes. A
  * page has a place {@code <!-- fields PLURAL.metallb.io -->} to {@code <!-- end -->} for each; the selectors, which are everywhere, have one place.
  */
 final class ReferencePage {
@@ -32,12 +32,8 @@ final class ReferencePage {
         List<String> selector = new ArrayList<>();
         for (String manifest : manifests.values()) {
             JsonNode definition = yaml.readTree(manifest);
-            JsonNode schema = definition.at("/spec/versions/0/schema/openAPIV3Schema");
-            if (schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()
-                    || schema.at("/properties/spec/x-kubernetes-preserve-unknown-fields")
-                            .asBoolean()) {
-                continue; // Stored only: nothing is known of its fields.
-            }
+            JsonNode versions = definition.at("/spec/versions");
+            JsonNode schema = versions.get(versions.size() - 1).at("/schema/openAPIV3Schema");
             List<String> rows = new ArrayList<>();
             for (String part : List.of("spec", "status")) {
                 if (schema.path("properties").has(part)) {

@@ -1,6 +1,7 @@
 package dev.metallbj.runtime.cli;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,15 +1,20 @@
-package dev.metallbj.runtime.cli;
+package dev.metallbj.text;
 
 import java.math.BigDecimal;
 import java.time.Duration;
 
 /** The text form of durations that users of Go programs write: {@code 1h2m3.5s}. Source: the documentation of Go's time.ParseDuration. */
-final class GoDuration {
+public final class GoDuration {
 
     private GoDuration() {}
 
-    /** @throws IllegalArgumentException when the text is no duration, or a negative one */
-    static Duration parse(String text) {
+    /**
+     * The duration that the text denotes.
+     *
+     * @throws IllegalArgumentException when the text is no duration, or a negative one
+     * @throws ArithmeticException when it is too long, or finer than a nanosecond
+     */
+    public static Duration parse(String text) {
         if (text.equals("0")) {
             return Duration.ZERO;
         }
@@ -31,7 +36,7 @@ final class GoDuration {
     }
 
     /** The shortest form that {@link #parse} reads back. */
-    static String print(Duration duration) {
+    public static String print(Duration duration) {
         if (duration.isZero()) {
             return "0";
         }

@@ -1,0 +1,134 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.CommunityValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks one {@link BGPAdvertisement} and turns it into its immutable form. */
+final class BgpAdvertisementReader {
+    /** What an UPDATE of 4096 bytes has room for beside the other attributes and a prefix. */
+    private static final int MAX_COMMUNITY_BYTES = 3600;
+
+    private final BGPAdvertisement resource;
+    private final BGPAdvertisement.Spec spec;
+    private final Fields fields;
+
+    BgpAdvertisementReader(BGPAdvertisement resource, Fields fields) {
+        this.resource = resource;
+        this.spec = resource.getSpec();
+        this.fields = fields;
+    }
+
+    /** The advertisement, of use only if there is no problem. */
+    Advertisement read(List<Pool> pools, CommunityNames names) {
+        List<Pool> selected = select(pools);
+        return new Advertisement(
+                resource.name(),
+                names(selected.stream()),
+                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                fields.selectors("spec.serviceSelectors", spec.serviceSelectors()),
+                Set.copyOf(fields.names("spec.peers", spec.peers())),
+                length("spec.aggregationLength", spec.aggregationLength(), IpFamily.IPV4, selected),
+                length("spec.aggregationLengthV6", spec.aggregationLengthV6(), IpFamily.IPV6, selected),
+                fields.number("spec.localPref", spec.localPref(), 0, Fields.MAX_UINT32, 0),
+                communities(names));
+    }
+
+    /** A last good form without the pools that have become smaller than its aggregates: those would draw traffic for other people's addresses. */
+    static Advertisement withinPools(Advertisement last, List<Pool> pools) {
+        Set<String> fitting = names(pools.stream()
+                .filter(pool -> last.pools().contains(pool.name()))
+                .filter(pool -> pool.ranges().stream()
+                        .allMatch(range -> last.prefixLength(range.family()) >= shortestPrefix(range))));
+        return new Advertisement(
+                last.name(),
+                fitting,
+                last.nodeSelectors(),
+                last.serviceSelectors(),
+                last.peers(),
+                last.aggregationLength(),
+                last.aggregationLengthV6(),
+                last.localPref(),
+                last.communities());
+    }
+
+    private List<Pool> select(List<Pool> pools) {
+        List<String> named = fields.names("spec.ipAddressPools", spec.ipAddressPools());
+        List<LabelSelector> selectors = fields.selectors("spec.ipAddressPoolSelectors", spec.ipAddressPoolSelectors());
+        if (named.isEmpty() && selectors.isEmpty()) {
+            return pools;
+        }
+        Set<String> existing = names(pools.stream());
+        for (int i = 0; i < named.size(); i++) {
+            if (!existing.contains(named.get(i))) {
+                fields.warn(
+                        "spec.ipAddressPools[" + i + "]",
+                        named.get(i),
+                        "is not an IPAddressPool in this namespace, so nothing is announced for it");
+            }
+        }
+        Set<String> wanted = Set.copyOf(named);
+        return pools.stream()
+                .filter(pool -> wanted.contains(pool.name())
+                        || selectors.stream().anyMatch(selector -> selector.matches(pool.labels())))
+                .toList();
+    }
+
+    private int length(String field, @Nullable Long given, IpFamily family, List<Pool> pools) {
+        int full = 8 * family.byteLength();
+        int length = (int) fields.number(field, given, family == IpFamily.IPV4 ? 1 : 0, full, full);
+        if (length == full) {
+            return length;
+        }
+        if (!spec.serviceSelectors().isEmpty()) {
+            fields.refuse(
+                    field, length, "would also cover Services that serviceSelectors leave out; remove one of the two");
+        }
+        for (Pool pool : pools) {
+            for (IpRange range : pool.ranges()) {
+                if (range.family() == family && length < shortestPrefix(range)) {
+                    fields.refuse(
+                            field,
+                            length,
+                            "would announce more than " + range + " of IPAddressPool " + pool.name()
+                                    + "; it must be at least " + shortestPrefix(range));
+                    return length;
+                }
+            }
+        }
+        return length;
+    }
+
+    private List<CommunityValue> communities(CommunityNames names) {
+        List<String> texts = fields.names("spec.communities", spec.communities());
+        List<CommunityValue> values = new ArrayList<>();
+        for (int i = 0; i < texts.size(); i++) {
+            names.resolve("spec.communities[" + i + "]", texts.get(i), fields).ifPresent(values::add);
+        }
+        if (values.stream().mapToInt(value -> value.large() ? 12 : 4).sum() > MAX_COMMUNITY_BYTES) {
+            fields.refuse(
+                    "spec.communities",
+                    "",
+                    "has more than fit into a BGP message; at most 900, a large one counting as three");
+        }
+        return values;
+    }
+
+    private static int shortestPrefix(IpRange range) {
+        return range.cidrs().stream().mapToInt(Cidr::prefixLength).min().orElseThrow();
+    }
+
+    private static Set<String> names(Stream<Pool> pools) {
+        return pools.map(Pool::name).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.Peer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What one object has or brings that is about to be stored. What another object may still bring (a profile, a Secret, a community's name) is not
+ * asked for, and the problems of others are not held against it: a broken configuration must be open to repair. Functions, any thread.
+ *
+ * @param problems on whatever node
+ * @param clashes with other objects; none as long as there are problems
+ */
+public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<String> warnings) {
+    /** A problem on those nodes that both objects select. */
+    public record Clash(ConfigProblem problem, List<LabelSelector> ownNodes, List<LabelSelector> otherNodes) {
+        public boolean isOn(Map<String, String> nodeLabels) {
+            return LabelSelector.anyOrNone(ownNodes, nodeLabels) && LabelSelector.anyOrNone(otherNodes, nodeLabels);
+        }
+    }
+
+    /** Of a peer among all that are stored; one of its name is what it replaces. */
+    public static BgpReview of(BGPPeer resource, List<BGPPeer> stored) {
+        Fields fields = new Fields(resource);
+        Peer peer = new PeerReader(resource, fields).read(Map.of(), Map.of());
+        List<Clash> clashes = new ArrayList<>();
+        for (BGPPeer each : without(resource, stored)) {
+            Fields ofOther = new Fields(each);
+            Peer other = new PeerReader(each, ofOther).read(Map.of(), Map.of());
+            if (lasting(ofOther).isEmpty() && Clashes.sameConnection(peer, other)) {
+                Fields together = new Fields(resource);
+                Clashes.refuseConnection(peer, other, together);
+                clashes.add(new Clash(together.problems().getFirst(), peer.nodeSelectors(), other.nodeSelectors()));
+            }
+        }
+        return from(fields, clashes);
+    }
+
+    /** Of an advertisement among all that are stored; one of its name is what it replaces. */
+    public static BgpReview of(
+            BGPAdvertisement resource, List<BGPAdvertisement> stored, List<Pool> pools, List<Community> communities) {
+        CommunityNames names = names(communities);
+        Fields fields = new Fields(resource);
+        Advertisement own = new BgpAdvertisementReader(resource, fields).read(pools, names);
+        List<Clash> clashes = new ArrayList<>();
+        for (BGPAdvertisement each : without(resource, stored)) {
+            Fields ofOther = new Fields(each);
+            Advertisement other = new BgpAdvertisementReader(each, ofOther).read(pools, names);
+            Optional<Pool> contested = Clashes.contestedPool(own, other, pools);
+            if (lasting(ofOther).isEmpty() && contested.isPresent()) {
+                Fields together = new Fields(resource);
+                Clashes.refuseLocalPref(own, other, contested.get(), together);
+                clashes.add(new Clash(together.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
+            }
+        }
+        return from(fields, clashes);
+    }
+
+    /** Of a Community among all that are stored; one of its name is what it replaces. */
+    public static BgpReview of(Community resource, List<Community> stored) {
+        Fields fields = new Fields(resource);
+        names(without(resource, stored)).define(resource, fields);
+        return from(fields, List.of());
+    }
+
+    /** Of a profile, which depends on nothing else. */
+    public static BgpReview of(BFDProfile resource) {
+        Fields fields = new Fields(resource);
+        ProfileReader.read(resource, fields);
+        return from(fields, List.of());
+    }
+
+    /** The problems, or else the clashes that arise on one of these nodes, given by their labels. */
+    public List<ConfigProblem> problemsOn(Collection<Map<String, String>> nodes) {
+        return problems.isEmpty()
+                ? clashes.stream()
+                        .filter(clash -> nodes.stream().anyMatch(clash::isOn))
+                        .map(Clash::problem)
+                        .toList()
+                : problems;
+    }
+
+    private static BgpReview from(Fields fields, List<Clash> clashes) {
+        List<ConfigProblem> problems = lasting(fields);
+        return new BgpReview(problems, problems.isEmpty() ? clashes : List.of(), fields.warnings());
+    }
+
+    private static List<ConfigProblem> lasting(Fields fields) {
+        return fields.problems().stream()
+                .filter(problem -> problem.rule() != ConfigProblem.Rule.UNRESOLVED_REFERENCE)
+                .toList();
+    }
+
+    private static CommunityNames names(List<Community> communities) {
+        CommunityNames names = new CommunityNames();
+        communities.forEach(community -> names.define(community, new Fields(community)));
+        return names;
+    }
+
+    private static <T extends BgpResource<?>> List<T> without(T resource, List<T> stored) {
+        return stored.stream()
+                .filter(other -> !other.name().equals(resource.name()))
+                .toList();
+    }
+}

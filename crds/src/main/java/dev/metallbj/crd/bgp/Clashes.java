@@ -1,0 +1,82 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.BfdProfile;
+import dev.metallbj.config.bgp.Peer;
+import java.util.List;
+import java.util.Optional;
+
+/** What objects that are each right may not say together on one node. The problem is added to the fields of the first. */
+final class Clashes {
+    private Clashes() {}
+
+    /** Whether a router could not tell the two apart. */
+    static boolean sameConnection(Peer one, Peer other) {
+        Peer.Transport a = one.transport();
+        Peer.Transport b = other.transport();
+        return a.address().equals(b.address())
+                && a.link().equals(b.link())
+                && a.port() == b.port()
+                && a.vrf().equals(b.vrf())
+                && a.source().equals(b.source());
+    }
+
+    static void refuseConnection(Peer peer, Peer other, Fields fields) {
+        fields.refuse(
+                peer.transport().link().isEmpty() ? "spec.peerAddress" : "spec.interface",
+                peer.transport().router(),
+                "is also the router of BGPPeer " + other.name() + ", with the same port, VRF and source;"
+                        + " remove one, or give them nodeSelectors without a node in common");
+    }
+
+    /** A pool whose routes get two local preferences. With serviceSelectors that is decided for each Service, by the speaker. */
+    static Optional<Pool> contestedPool(Advertisement one, Advertisement other, List<Pool> pools) {
+        boolean commonPeer = one.peers().isEmpty() || one.peers().stream().anyMatch(other::isFor);
+        if (one.localPref() == other.localPref()
+                || !commonPeer
+                || !one.serviceSelectors().isEmpty()
+                || !other.serviceSelectors().isEmpty()) {
+            return Optional.empty();
+        }
+        return pools.stream()
+                .filter(pool ->
+                        one.pools().contains(pool.name()) && other.pools().contains(pool.name()))
+                .filter(pool -> pool.ranges().stream()
+                        .map(IpRange::family)
+                        .anyMatch(family -> one.prefixLength(family) == other.prefixLength(family)))
+                .findFirst();
+    }
+
+    static void refuseLocalPref(Advertisement advertisement, Advertisement other, Pool pool, Fields fields) {
+        fields.refuse(
+                "spec.localPref",
+                advertisement.localPref(),
+                "differs from " + other.localPref() + " in BGPAdvertisement " + other.name()
+                        + " for the same routes of IPAddressPool " + pool.name()
+                        + "; make them equal, or give them different peers, nodes or aggregation lengths");
+    }
+
+    /** As in MetalLB, whose echo packets exist for IPv4 only. */
+    static void checkEcho(Peer peer, List<Advertisement> advertisements, List<Pool> pools, Fields fields) {
+        BfdProfile profile = peer.bfd().orElse(null);
+        if (profile == null || !profile.echo()) {
+            return;
+        }
+        for (Pool pool : pools) {
+            if (pool.size(IpFamily.IPV6) > 0
+                    && advertisements.stream()
+                            .anyMatch(
+                                    one -> one.isFor(peer.name()) && one.pools().contains(pool.name()))) {
+                fields.refuse(
+                        "spec.bfdProfile",
+                        profile.name(),
+                        "has echoMode, which does not go with the IPv6 addresses of IPAddressPool " + pool.name()
+                                + "; remove echoMode");
+                return;
+            }
+        }
+    }
+}

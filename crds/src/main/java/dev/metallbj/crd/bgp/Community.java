@@ -1,0 +1,45 @@
+package dev.metallbj.crd.bgp;
+
+import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.metallbj.crd.MetallbResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
+
+/** Names for BGP communities, as the user wrote them. */
+@JsonClassDescription("Names for BGP communities, for use in BGPAdvertisements.")
+@Group(MetallbResource.GROUP)
+@Version(MetallbResource.VERSION)
+@Plural("communities")
+@Singular("community")
+public final class Community extends BgpResource<Community.Spec> {
+    public Community() {
+        super(Spec.class);
+    }
+
+    @JsonPropertyDescription("The names.")
+    public Spec getSpec() {
+        return spec();
+    }
+
+    /** What the user wants. */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Spec(
+            @JsonPropertyDescription("Each name may be defined once in the namespace.")
+            List<Alias> communities) {}
+
+    /** One name. */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Alias(
+            @JsonPropertyDescription("What BGPAdvertisements call the community.")
+            String name,
+
+            @JsonPropertyDescription(
+                    "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as "
+                            + "large:64512:1:2.")
+            String value) {}
+}

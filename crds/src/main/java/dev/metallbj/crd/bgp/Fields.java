@@ -1,0 +1,92 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.Blanks;
+import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.crd.ProblemList;
+import dev.metallbj.crd.Selector;
+import dev.metallbj.crd.SelectorReader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The checks that the kinds of BGP have in common, and what they found in one object. */
+final class Fields {
+    static final long MAX_UINT32 = 0xffff_ffffL;
+    static final String NODE_SELECTORS = "spec.nodeSelectors";
+
+    private final BgpResource<?> resource;
+    private final ProblemList found;
+    private final List<String> warnings = new ArrayList<>();
+
+    Fields(BgpResource<?> resource) {
+        this.resource = resource;
+        this.found = new ProblemList(resource.describe(), new ArrayList<>());
+    }
+
+    /** Misfits alone if there are any: what else is found may only follow from their being left out. */
+    List<ConfigProblem> problems() {
+        if (resource.misfits().isEmpty()) {
+            return found.all();
+        }
+        return resource.misfits().stream()
+                .map(misfit -> new ConfigProblem(
+                        ConfigProblem.Rule.OTHER, found.object(), misfit.field(), misfit.value(), misfit.explanation()))
+                .toList();
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Whether the object is surely not meant for the node; with broken selectors that cannot be told. */
+    boolean excludes(List<LabelSelector> nodeSelectors, Map<String, String> nodeLabels) {
+        return !LabelSelector.anyOrNone(nodeSelectors, nodeLabels)
+                && Stream.concat(problems().stream(), found.all().stream())
+                        .noneMatch(problem -> problem.field().startsWith(NODE_SELECTORS));
+    }
+
+    void refuse(String field, Object value, String explanation) {
+        found.add(ConfigProblem.Rule.OTHER, field, value.toString(), explanation);
+    }
+
+    void unresolved(String field, String name, String explanation) {
+        found.add(ConfigProblem.Rule.UNRESOLVED_REFERENCE, field, name, explanation);
+    }
+
+    void warn(String field, Object value, String explanation) {
+        warnings.add(new ConfigProblem(ConfigProblem.Rule.OTHER, found.object(), field, value.toString(), explanation)
+                .toString());
+    }
+
+    /** The number, or {@code otherwise} if it is left out or refused. */
+    long number(String field, @Nullable Long value, long min, long max, long otherwise) {
+        if (value == null) {
+            return otherwise;
+        }
+        if (value < min || value > max) {
+            refuse(field, value, "is out of range; it must be " + min + " to " + max);
+            return otherwise;
+        }
+        return value;
+    }
+
+    /** Without blanks around them; none may stand twice. */
+    List<String> names(String field, List<String> names) {
+        Set<String> seen = new HashSet<>();
+        for (int i = 0; i < names.size(); i++) {
+            if (!seen.add(names.get(i))) {
+                refuse(field + "[" + i + "]", names.get(i), "is listed twice; remove one");
+            }
+        }
+        return names.stream().map(Blanks::trim).toList();
+    }
+
+    List<LabelSelector> selectors(String field, List<Selector> selectors) {
+        return new SelectorReader(found).readList(field, selectors);
+    }
+}

@@ -1,0 +1,124 @@
+package dev.metallbj.crd.bgp;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Makes records from JSON of any shape. What is missing or does not fit becomes empty, false or null; what does not fit is noted. */
+final class LenientRecords {
+    /** A field of the wrong type, or one that the record does not have; the parts are those of a {@code ConfigProblem}. */
+    record Misfit(String field, String value, String explanation) {}
+
+    private static final int SHOWN_FIELD = 200;
+
+    private final List<Misfit> misfits = new ArrayList<>();
+
+    List<Misfit> misfits() {
+        return misfits;
+    }
+
+    /** The components may be texts, booleans, Longs, records, and lists and maps of those. */
+    <R> R read(Class<R> type, String field, JsonNode json) {
+        fits(json.isObject(), field, json, "must be a map of fields");
+        RecordComponent[] components = type.getRecordComponents();
+        List<String> names = new ArrayList<>();
+        Class<?>[] types = new Class<?>[components.length];
+        List<@Nullable Object> values = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            JsonProperty renamed = components[i].getAccessor().getAnnotation(JsonProperty.class);
+            String name = renamed == null ? components[i].getName() : renamed.value();
+            names.add(name);
+            types[i] = components[i].getType();
+            values.add(value(components[i].getGenericType(), field + "." + name, json.path(name)));
+        }
+        for (Map.Entry<String, JsonNode> given : json.properties()) {
+            if (!names.contains(given.getKey()) && !given.getValue().isNull()) {
+                unknown(field + "." + given.getKey(), "remove it, or use one of " + String.join(", ", names));
+            }
+        }
+        try {
+            return type.getConstructor(types).newInstance(values.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(type + " is not a public record that takes any values", e);
+        }
+    }
+
+    /** Its value is not shown: it may be a misspelt password. So may what follows a colon without a blank in YAML's flow style. */
+    void unknown(String field, String remedy) {
+        note(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
+    }
+
+    private @Nullable Object value(Type type, String field, JsonNode json) {
+        if (type instanceof ParameterizedType generic) {
+            return generic.getRawType().equals(List.class)
+                    ? list(generic.getActualTypeArguments()[0], field, json)
+                    : map(field, json);
+        }
+        if (type.equals(String.class)) {
+            return text(field, json);
+        }
+        if (type.equals(boolean.class)) {
+            return fits(json.isBoolean(), field, json, "must be true or false, without quotes") && json.asBoolean();
+        }
+        if (type.equals(Long.class)) {
+            boolean whole = json.canConvertToExactIntegral() && json.canConvertToLong();
+            return fits(whole, field, json, "must be a whole number in the field's range, without quotes")
+                    ? json.asLong()
+                    : null;
+        }
+        return isAbsent(json) ? null : read((Class<?>) type, field, json);
+    }
+
+    private String text(String field, JsonNode json) {
+        return fits(json.isTextual(), field, json, "must be a text; put it in quotes") ? json.asText() : "";
+    }
+
+    private List<Object> list(Type type, String field, JsonNode json) {
+        if (!fits(json.isArray(), field, json, "must be a list; begin each entry with a dash")) {
+            return List.of();
+        }
+        List<Object> entries = new ArrayList<>();
+        for (int i = 0; i < json.size(); i++) {
+            String place = field + "[" + i + "]";
+            if (isAbsent(json.get(i))) {
+                note(place, "", "is empty; remove it");
+            } else {
+                entries.add(requireNonNull(value(type, place, json.get(i))));
+            }
+        }
+        return List.copyOf(entries);
+    }
+
+    private Map<String, String> map(String field, JsonNode json) {
+        fits(json.isObject(), field, json, "must be a map of names to texts");
+        Map<String, String> entries = new HashMap<>();
+        json.properties()
+                .forEach(entry -> entries.put(entry.getKey(), text(field + "." + entry.getKey(), entry.getValue())));
+        return Map.copyOf(entries);
+    }
+
+    private boolean fits(boolean fits, String field, JsonNode json, String explanation) {
+        if (!fits && !isAbsent(json)) {
+            boolean mayHoldPassword = field.equals("spec") || field.startsWith("spec.password");
+            note(field, mayHoldPassword ? "" : json.asText(), explanation);
+        }
+        return fits;
+    }
+
+    private void note(String field, String value, String explanation) {
+        misfits.add(new Misfit(field.substring(0, Math.min(field.length(), SHOWN_FIELD)), value, explanation));
+    }
+
+    private static boolean isAbsent(JsonNode json) {
+        return json.isMissingNode() || json.isNull();
+    }
+}

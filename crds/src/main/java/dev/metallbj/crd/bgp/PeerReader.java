@@ -1,0 +1,186 @@
+package dev.metallbj.crd.bgp;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.metallbj.config.Blanks;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.bgp.BfdProfile;
+import dev.metallbj.config.bgp.Peer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks one {@link BGPPeer} and turns it into its immutable form. */
+final class PeerReader {
+    static final int MAX_PORT = 16_384;
+
+    private static final int BGP_PORT = 179;
+    private static final int MAX_PASSWORD_BYTES = 80;
+    private static final int MAX_DEVICE_BYTES = 15;
+    private static final String SECRET_TYPE = "kubernetes.io/basic-auth";
+    private static final String SECRET = "spec.passwordSecret.name";
+
+    private final BGPPeer resource;
+    private final BGPPeer.Spec spec;
+    private final Fields fields;
+
+    PeerReader(BGPPeer resource, Fields fields) {
+        this.resource = resource;
+        this.spec = resource.getSpec();
+        this.fields = fields;
+    }
+
+    /** The peer, of use only if there is no problem. */
+    Peer read(Map<String, BfdProfile> profiles, Map<String, BgpObjects.PasswordSecret> secrets) {
+        if (spec.myASN() == null) {
+            fields.refuse("spec.myASN", "", "is missing; give the AS number of the nodes, such as 64512");
+        }
+        long myAsn = fields.number("spec.myASN", spec.myASN(), 1, Fields.MAX_UINT32, 0);
+        if (spec.disableMP()) {
+            fields.warn(
+                    "spec.disableMP",
+                    true,
+                    "is deprecated and has no effect; dualStackAddressFamily decides on the families");
+        }
+        return new Peer(
+                resource.name(),
+                fields.number("spec.localASN", spec.localASN(), 1, Fields.MAX_UINT32, myAsn),
+                remoteAsn(myAsn),
+                transport(secrets),
+                TimersReader.read(spec, fields),
+                routerId(),
+                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                resource.profileName().flatMap(name -> profile(name, profiles)),
+                spec.enableGracefulRestart(),
+                spec.ebgpMultiHop(),
+                spec.dualStackAddressFamily());
+    }
+
+    private Peer.RemoteAsn remoteAsn(long myAsn) {
+        boolean given = requireNonNullElse(spec.peerASN(), 0L) != 0;
+        String dynamic = spec.dynamicASN();
+        if (dynamic.isEmpty()) {
+            long asn = fields.number("spec.peerASN", spec.peerASN(), 0, Fields.MAX_UINT32, -1);
+            if (!given) {
+                fields.refuse("spec.peerASN", "", "is missing or 0; give the router's AS number, or set dynamicASN");
+            } else if (asn == myAsn && spec.ebgpMultiHop()) {
+                fields.refuse("spec.ebgpMultiHop", true, "is for eBGP, but peerASN equals myASN; remove it");
+            }
+            return new Peer.RemoteAsn.Exactly(asn);
+        }
+        if (given) {
+            fields.refuse("spec.dynamicASN", dynamic, "is set together with peerASN; remove one");
+        } else if (!dynamic.equals("internal") && !dynamic.equals("external")) {
+            fields.refuse("spec.dynamicASN", dynamic, "must be internal or external");
+        }
+        return dynamic.equals("internal") ? Peer.RemoteAsn.Dynamic.INTERNAL : Peer.RemoteAsn.Dynamic.EXTERNAL;
+    }
+
+    private Peer.Transport transport(Map<String, BgpObjects.PasswordSecret> secrets) {
+        Optional<IpAddress> address = address("spec.peerAddress", spec.peerAddress());
+        String link = device("spec.interface", spec.link());
+        if (spec.peerAddress().isEmpty() && link.isEmpty()) {
+            fields.refuse(
+                    "spec.peerAddress",
+                    "",
+                    "is missing; give the router's address, or an interface for an unnumbered session");
+        } else if (!spec.peerAddress().isEmpty() && !link.isEmpty()) {
+            fields.refuse("spec.interface", link, "is set together with peerAddress; remove one");
+        }
+        Optional<IpAddress> source = address("spec.sourceAddress", spec.sourceAddress());
+        if (source.isPresent()
+                && address.isPresent()
+                && source.get().isV4() != address.get().isV4()) {
+            fields.warn(
+                    "spec.sourceAddress",
+                    spec.sourceAddress(),
+                    "is not of the family of peerAddress, so no connection can be made from it");
+        }
+        int port = (int) fields.number("spec.peerPort", spec.peerPort(), 0, MAX_PORT, 0);
+        return new Peer.Transport(
+                address, link, port == 0 ? BGP_PORT : port, source, device("spec.vrf", spec.vrf()), password(secrets));
+    }
+
+    private Optional<IpAddress> routerId() {
+        Optional<IpAddress> given = address("spec.routerID", spec.routerID());
+        Optional<IpAddress> usable = given.filter(id -> id.isV4() && id.v4Bits() != 0);
+        if (given.isPresent() && usable.isEmpty()) {
+            fields.warn(
+                    "spec.routerID",
+                    spec.routerID(),
+                    "is ignored; a BGP identifier is an IPv4 address other than 0.0.0.0");
+        }
+        return usable;
+    }
+
+    private Optional<IpAddress> address(String field, String text) {
+        Optional<IpAddress> address = IpAddress.tryParse(Blanks.trim(text));
+        if (address.isEmpty() && !text.isEmpty()) {
+            fields.refuse(
+                    field,
+                    text,
+                    "is not an IP address; write one such as 192.0.2.1, without prefix length, port or zone");
+        }
+        return address;
+    }
+
+    private String device(String field, String text) {
+        String name = Blanks.trim(text);
+        if (bytes(name) > MAX_DEVICE_BYTES || name.chars().anyMatch(c -> c <= ' ' || c == '/')) {
+            fields.refuse(
+                    field,
+                    text,
+                    "is not the name of a network device, which has at most 15 bytes and no blank or slash");
+        }
+        return name;
+    }
+
+    private String password(Map<String, BgpObjects.PasswordSecret> secrets) {
+        Optional<String> secret = resource.secretName();
+        if (spec.password().isEmpty()) {
+            return secret.map(name -> passwordIn(name, secrets.get(name))).orElse("");
+        }
+        secret.ifPresent(name -> fields.refuse(SECRET, name, "is set together with password; remove one"));
+        if (bytes(spec.password()) > MAX_PASSWORD_BYTES) {
+            fields.refuse("spec.password", "", "is too long; TCP MD5 takes at most 80 bytes");
+        }
+        return spec.password();
+    }
+
+    private String passwordIn(String name, BgpObjects.@Nullable PasswordSecret secret) {
+        if (secret == null) {
+            fields.unresolved(
+                    SECRET,
+                    name,
+                    "is not a Secret in this namespace; create it with type " + SECRET_TYPE + " and the key password");
+        } else if (!secret.type().equals(SECRET_TYPE)) {
+            fields.unresolved(
+                    SECRET,
+                    name,
+                    "is a Secret of type " + secret.type() + "; create it again with type " + SECRET_TYPE);
+        } else if (secret.password().isEmpty()) {
+            fields.unresolved(SECRET, name, "is a Secret without the key password; add it");
+        } else if (bytes(secret.password().get()) > MAX_PASSWORD_BYTES) {
+            fields.unresolved(SECRET, name, "holds a password that is too long; TCP MD5 takes at most 80 bytes");
+        } else {
+            if (secret.password().get().endsWith("\n")) {
+                fields.warn(SECRET, name, "holds a password that ends in a line break, which the router's hardly does");
+            }
+            return secret.password().get();
+        }
+        return "";
+    }
+
+    private Optional<BfdProfile> profile(String name, Map<String, BfdProfile> profiles) {
+        if (!profiles.containsKey(name)) {
+            fields.unresolved(
+                    "spec.bfdProfile", name, "is not a valid BFDProfile in this namespace; create or correct it");
+        }
+        return Optional.ofNullable(profiles.get(name));
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

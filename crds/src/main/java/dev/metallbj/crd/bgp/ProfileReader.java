@@ -1,0 +1,33 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.bgp.BfdProfile;
+import org.jspecify.annotations.Nullable;
+
+/** Checks one {@link BFDProfile} and turns it into its immutable form. */
+final class ProfileReader {
+    private ProfileReader() {}
+
+    /** The profile, of use only if there is no problem. */
+    static BfdProfile read(BFDProfile resource, Fields fields) {
+        BFDProfile.Spec spec = resource.getSpec();
+        interval("spec.echoInterval", spec.echoInterval(), fields);
+        if (spec.echoMode()) {
+            fields.warn(
+                    "spec.echoMode",
+                    true,
+                    "has no effect; receiveInterval and transmitInterval decide how soon a dead path is found");
+        }
+        return new BfdProfile(
+                resource.name(),
+                interval("spec.receiveInterval", spec.receiveInterval(), fields),
+                interval("spec.transmitInterval", spec.transmitInterval(), fields),
+                (int) fields.number("spec.detectMultiplier", spec.detectMultiplier(), 2, 255, 3),
+                spec.echoMode(),
+                spec.passiveMode(),
+                (int) fields.number("spec.minimumTtl", spec.minimumTtl(), 1, 254, 254));
+    }
+
+    private static int interval(String field, @Nullable Long millis, Fields fields) {
+        return (int) fields.number(field, millis, 10, 60_000, 300);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.metallbj.crd.bgp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.bgp.BfdProfile;
+import dev.metallbj.config.bgp.BgpConfig;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.crd.IPAddressPool;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is in force while objects are wrong, and what is said about them. */
+class BgpParserTest {
+    private final BgpCluster cluster = new BgpCluster();
+
+    @Test
+    void everyFieldOfAPeerArrives() {
+        cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 50, transmitInterval: 60, passiveMode: true}");
+        cluster.apply(BGPPeer.class, "a", """
+    {myASN: 64500, localASN: 4200000000, dynamicASN: external, interface: eth1, peerPort: 1179, sourceAddress: "fe80::1", vrf: red,
+     password: " x ", keepaliveTime: 1m1s, connectTime: 5s, routerID: 192.0.2.9, bfdProfile: fast, enableGracefulRestart: true,
+     dualStackAddressFamily: true}""");
+        assertEquals(
+                List.of(new Peer(
+                        "a",
+                        4_200_000_000L,
+                        Peer.RemoteAsn.Dynamic.EXTERNAL,
+                        new Peer.Transport(Optional.empty(), "eth1", 1179, IpAddress.tryParse("fe80::1"), "red", " x "),
+                        new Peer.Timers(Duration.ofSeconds(183), Duration.ofSeconds(61), Duration.ofSeconds(5)),
+                        IpAddress.tryParse("192.0.2.9"),
+                        List.of(),
+                        Optional.of(new BfdProfile("fast", 50, 60, 3, false, true, 254)),
+                        true,
+                        false,
+                        true)),
+                inForce().peers());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    holdTime: 90             | spec.holdTime "90" must be a text
+    holdTime: "90"           | spec.holdTime "90" is not a duration
+    peerPort: "179"          | spec.peerPort "179" must be a whole number
+    localASN: 1.10           | spec.localASN "1.1" must be a whole number
+    ebgpMultiHop: "yes"      | spec.ebgpMultiHop "yes" must be true or false
+    nodeSelector: {rack: b}  | spec.nodeSelector is not a known field
+    nodeSelectors: {rack: b} | spec.nodeSelectors must be a list
+    nodeSelectors: [null]    | spec.nodeSelectors[0] is empty
+    nodeSelectors: [{matchLabels: {rack: 1}}] | spec.nodeSelectors[0].matchLabels.rack "1" must be a text
+    password: 123456         | spec.password must be a text
+    passwordSecret: hunter2  | spec.passwordSecret must be a map
+    pasword: hunter2         | spec.pasword is not a known field
+    bfdProfile: fast         | spec.bfdProfile "fast" is not a valid BFDProfile
+    vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not the name of a network device
+    """)
+    void aBadPeerKeepsItsLastGoodFormUntilItIsDeleted(String field, String problem) {
+        peer("a", 1, "holdTime: 9s");
+        Peer good = inForce().peers().getFirst();
+        peer("a", 1, field);
+        peer("b", 2, "");
+        List<Peer> peers = inForce("BGPPeer a: " + problem).peers();
+        assertEquals(List.of("a", "b"), peers.stream().map(Peer::name).toList());
+        assertEquals(good, peers.getFirst());
+        cluster.delete("BGPPeer a");
+        assertEquals(List.of(peers.getLast()), inForce().peers());
+    }
+
+    @Test
+    void onlyTheNodesConcernedWaitForASecret() {
+        peer("a", 1, "passwordSecret: {name: key}, nodeSelectors: [{matchLabels: {rack: b}}]");
+        assertEquals(BgpConfig.EMPTY, inForce());
+        cluster.nodeLabels.put("rack", "b");
+        assertEquals(BgpConfig.EMPTY, inForce("BGPPeer a: spec.passwordSecret.name \"key\" is not a Secret"));
+        cluster.secrets.put("key", new BgpObjects.PasswordSecret("kubernetes.io/basic-auth", Optional.of("hunter2")));
+        assertEquals("hunter2", inForce().peers().getFirst().transport().password());
+    }
+
+    @Test
+    void aBadProfileKeepsItsLastGoodForm() {
+        peer("a", 1, "bfdProfile: fast");
+        cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 50}");
+        BgpConfig good = inForce();
+        cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 5}");
+        assertEquals(good, inForce("BFDProfile fast: spec.receiveInterval \"5\" is out of range"));
+    }
+
+    @Test
+    void aPeerDoesNotTakeTheConnectionOfAnother() {
+        peer("a", 1, "");
+        peer("b", 2, "");
+        BgpConfig good = inForce();
+        peer("a", 2, "");
+        assertEquals(good, inForce("BGPPeer a: spec.peerAddress \"192.0.2.2\" is also the router of BGPPeer b"));
+    }
+
+    @Test
+    void clashingAdvertisementsBothStay() {
+        cluster.apply(BGPAdvertisement.class, "a", "{localPref: 50}");
+        cluster.apply(BGPAdvertisement.class, "b", "{localPref: 200}");
+        assertEquals(
+                2,
+                inForce("BGPAdvertisement b: spec.localPref \"200\" differs from 50")
+                        .advertisements()
+                        .size());
+    }
+
+    @Test
+    void noAggregateOutlivesItsPool() {
+        cluster.apply(BGPAdvertisement.class, "a", "{aggregationLength: 24}");
+        assertEquals(Set.of("main"), inForce().advertisements().getFirst().pools());
+        cluster.apply(IPAddressPool.class, "main", "{addresses: [203.0.113.0/28]}");
+        assertEquals(
+                Set.of(),
+                inForce("BGPAdvertisement a: spec.aggregationLength \"24\" would announce more")
+                        .advertisements()
+                        .getFirst()
+                        .pools());
+    }
+
+    @Test
+    void aLimitBesideTheSpecDoesNotAnnounceEverything() {
+        cluster.apply(BGPAdvertisement.class, "a", "\nipAddressPools: [other]");
+        assertEquals(BgpConfig.EMPTY, inForce("BGPAdvertisement a: ipAddressPools is not a known field; indent"));
+    }
+
+    @Test
+    void aDefinedNameWinsOverAWellKnownOne() {
+        cluster.apply(Community.class, "names", "{communities: [{name: blackhole, value: '64500:666'}]}");
+        cluster.apply(BGPAdvertisement.class, "a", "{communities: ['large:1:2:3', no-export, blackhole]}");
+        assertEquals(
+                "[64500:666, 65535:65281, large:1:2:3]",
+                inForce().advertisements().getFirst().communities().toString());
+    }
+
+    @Test
+    void aStatusOfAnyShapeIsRead() {
+        ServiceBGPStatus read = BgpCluster.SERIALIZATION.unmarshal(
+                "status: {node: a, serviceName: [], peers: 1}", ServiceBGPStatus.class);
+        assertEquals(new ServiceBGPStatus.Status("a", "", "", List.of()), read.getStatus());
+    }
+
+    private void peer(String name, int host, String more) {
+        cluster.apply(
+                BGPPeer.class, name, "{myASN: 64500, peerASN: 64501, peerAddress: 192.0.2." + host + ", " + more + "}");
+    }
+
+    /** The configuration, which has just the problems that begin with these words. */
+    private BgpConfig inForce(String... problems) {
+        ParsedBgp parsed = cluster.parse();
+        assertEquals(problems.length, parsed.problems().size(), parsed::toString);
+        for (int i = 0; i < problems.length; i++) {
+            assertTrue(parsed.problems().get(i).toString().startsWith(problems[i]), parsed::toString);
+        }
+        return parsed.config();
+    }
+}
