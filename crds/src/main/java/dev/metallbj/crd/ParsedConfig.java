@@ -3,9 +3,22 @@ package dev.metallbj.crd;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a set of custom resources means together: a configuration, or the reasons why it cannot be one. */
 public sealed interface ParsedConfig {
+    /** For a report: the same, and what is to be said of other objects. */
+    default ParsedConfig with(List<ConfigProblem> moreProblems, List<String> moreWarnings) {
+        if (this instanceof Valid valid && moreProblems.isEmpty()) {
+            return new Valid(
+                    valid.config(),
+                    Stream.concat(valid.warnings().stream(), moreWarnings.stream())
+                            .toList());
+        }
+        List<ConfigProblem> own = this instanceof Invalid invalid ? invalid.problems() : List.of();
+        return new Invalid(Stream.concat(own.stream(), moreProblems.stream()).toList());
+    }
+
     /**
      * A configuration that can take effect.
      *

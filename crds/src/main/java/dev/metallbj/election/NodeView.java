@@ -33,7 +33,7 @@ public record NodeView(
         this(name, labels, networkUnavailable, unschedulable, List.of());
     }
 
-    boolean isExcludedByLabel() {
+    public boolean isExcludedByLabel() {
         return labels.containsKey(EXCLUDE_LABEL);
     }
 }

@@ -28,6 +28,7 @@ import dev.metallbj.speaker.announce.WarmUp;
 import dev.metallbj.speaker.announce.hold.Announcements;
 import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
+import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.capture.CaptureMetrics;
 import dev.metallbj.speaker.capture.Captures;
 import dev.metallbj.speaker.capture.Wiring;
@@ -50,7 +51,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -145,7 +145,11 @@ public final class Speaker {
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
 
         InterfaceExcludes excludes = ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn);
-        LinkMonitor links = new LinkMonitor(excludes, inbox::wake);
+        SpeakerBgp bgp = new SpeakerBgp();
+        LinkMonitor links = new LinkMonitor(excludes, () -> {
+            inbox.wake();
+            bgp.linksChanged();
+        });
         Neighbours neighbours = new Neighbours();
 
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
@@ -160,6 +164,7 @@ public final class Speaker {
                 System::nanoTime,
                 gossip.stops(),
                 gossipDueAt));
+        AnnounceMetrics announced = new AnnounceMetrics(metrics, node);
         Announcer announcer = new Announcer(
                 new Settings(
                         node,
@@ -181,7 +186,7 @@ public final class Speaker {
                         reports,
                         System::nanoTime,
                         System::currentTimeMillis),
-                new AnnounceMetrics(metrics, node),
+                announced,
                 new WireMetrics(metrics),
                 published,
                 System.nanoTime());
@@ -200,10 +205,24 @@ public final class Speaker {
         neighbours.get(); // the first look loads what it needs, which must not happen in the loop
         loop.start();
         agent.ifPresent(MemberlistGossip::start);
+        if (flags.get(SpeakerFlags.BGP)) {
+            bgp.awaitPeer(
+                    client,
+                    namespace,
+                    () -> bgp.start(
+                            flags,
+                            namespace,
+                            new BgpAnnouncer.Shared(client, cluster, reports, events, metrics, announced, health)));
+        }
         cluster.start();
         dataPath.start();
         boolean mayStay = agent.isPresent() && !flags.get(SpeakerFlags.STAND_IN).isZero();
-        onTermination(loop, agent, () -> mayStay && cluster.awaitReplacement(REPLACED_MILLIS));
+        Optional<MemberlistGossip> member = agent;
+        onTermination(() -> {
+            boolean isReplaced = (mayStay || bgp.isOn()) && cluster.awaitReplacement(REPLACED_MILLIS);
+            bgp.leave(isReplaced);
+            stop(loop, member, bgp, mayStay && isReplaced);
+        });
         warmUp(loop);
         waitForTermination();
         return CommandLine.OK;
@@ -250,24 +269,24 @@ public final class Speaker {
     }
 
     /** The JVM would exit with 143 after SIGTERM; a speaker that was asked to stop and did so exits with 0. */
-    private static void onTermination(
-            AnnouncerLoop loop, Optional<MemberlistGossip> agent, BooleanSupplier isReplaced) {
+    private static void onTermination(Runnable stop) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
-                            stop(loop, agent, isReplaced);
+                            stop.run();
                             Runtime.getRuntime().halt(CommandLine.OK);
                         },
                         "stop"));
     }
 
-    private static void stop(AnnouncerLoop loop, Optional<MemberlistGossip> agent, BooleanSupplier isReplaced) {
+    private static void stop(AnnouncerLoop loop, Optional<MemberlistGossip> agent, SpeakerBgp bgp, boolean isReplaced) {
         try {
-            boolean done = loop.stop(isReplaced.getAsBoolean(), HAND_OVER_MILLIS, STOP_MILLIS);
+            boolean done = loop.stop(isReplaced, HAND_OVER_MILLIS, STOP_MILLIS);
             if (agent.isPresent()) {
                 agent.get().leave();
                 done &= agent.get().awaitLeft(LEAVE_MILLIS);
             }
+            done &= bgp.awaitLeft();
             LOG.info(done ? "speaker stopped" : "speaker stopped before everything was withdrawn");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -21,6 +21,12 @@ final class SpeakerFlags {
         REFUSE
     }
 
+    /** What routers are told about a cordoned node. */
+    enum OnCordon {
+        DEPREFER,
+        IGNORE
+    }
+
     /** An IP address, or empty text for none. */
     private static final ValueType<Optional<IpAddress>> ADDRESS_OR_NONE = new ValueType<>(
             "ADDRESS",
@@ -96,6 +102,27 @@ final class SpeakerFlags {
             Duration.ofMinutes(2),
             "How long other speakers answer in the name of a node that lives while its speaker is away, so that its addresses stay there; 0: they take them over at once.");
 
+    static final Flag<Boolean> BGP = Flag.of(
+            "bgp",
+            ValueType.bool(),
+            true,
+            "Announce to the routers that BGPPeers name; false: the BGP kinds have no effect.");
+    static final Flag<OnCordon> BGP_CORDON = Flag.of(
+            "bgp-cordon",
+            ValueType.oneOf(OnCordon.class),
+            OnCordon.DEPREFER,
+            "What a cordon does to this node's BGP routes: routers are asked to use them last, or nothing.");
+    static final Flag<Duration> BGP_DRAIN_TIME = Flag.of(
+            "bgp-drain-time",
+            ValueType.duration(),
+            Duration.ofSeconds(2),
+            "How long a speaker that stops lets routers move traffic away before it withdraws its routes; the Pod's grace period must be 2 s longer.");
+    static final Flag<Duration> BGP_LOCAL_DELAY = Flag.of(
+            "bgp-local-delay",
+            ValueType.duration(),
+            Duration.ZERO,
+            "With externalTrafficPolicy Local, how long the route waits for kube-proxy after the first endpoint on this node is ready.");
+
     private static final List<Flag<?>> OWN = List.of(
             NODE_NAME,
             ML_BIND_ADDRESS,
@@ -108,7 +135,11 @@ final class SpeakerFlags {
             IGNORE_EXCLUDE_LB,
             GARP_INTERVAL,
             ON_CONFLICT,
-            STAND_IN);
+            STAND_IN,
+            BGP,
+            BGP_CORDON,
+            BGP_DRAIN_TIME,
+            BGP_LOCAL_DELAY);
 
     private SpeakerFlags() {}
 
@@ -126,7 +157,7 @@ final class SpeakerFlags {
         flags.addAll(OWN);
         return new CommandLine(
                 "metallb-speaker",
-                "Announces the addresses of Services of type LoadBalancer by ARP and NDP, each from one elected node.",
+                "Announces the addresses of Services of type LoadBalancer by ARP and NDP, each from one elected node, and to routers by BGP.",
                 flags,
                 CommonFlags.IGNORED);
     }

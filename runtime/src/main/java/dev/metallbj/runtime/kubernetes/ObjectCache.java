@@ -1,6 +1,8 @@
 package dev.metallbj.runtime.kubernetes;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -24,6 +26,13 @@ public final class ObjectCache<T extends HasMetadata> {
     /** Calls {@code reader} with every object, in no particular order, without copying. */
     public void forEach(Consumer<? super T> reader) {
         store.values().forEach(reader);
+    }
+
+    /** A copy, in no particular order. */
+    public List<T> all() {
+        List<T> objects = new ArrayList<>(size());
+        forEach(objects::add);
+        return objects;
     }
 
     /** How many objects there are. */

@@ -7,6 +7,8 @@ public final class ClientMetrics {
     private final Counter updateErrors;
     private final GaugeFamily configLoaded;
     private final GaugeFamily configStale;
+    private boolean isRefused;
+    private boolean isBgpRefused;
 
     /** Declares the four series, all 0. */
     public ClientMetrics(Metrics metrics) {
@@ -38,13 +40,25 @@ public final class ClientMetrics {
     }
 
     /** The configuration in the cluster was understood and is in force. */
-    public void configLoaded() {
+    public synchronized void configLoaded() {
         configLoaded.set(1);
-        configStale.set(0);
+        isRefused = false;
+        showStale();
     }
 
     /** The configuration in the cluster cannot be used; the last good one, if there is any, stays in force. */
-    public void configRefused() {
-        configStale.set(1);
+    public synchronized void configRefused() {
+        isRefused = true;
+        showStale();
+    }
+
+    /** Whether one of BGP's objects cannot be used; they are judged apart from the pools. */
+    public synchronized void bgpRefused(boolean refused) {
+        isBgpRefused = refused;
+        showStale();
+    }
+
+    private void showStale() {
+        configStale.set(isRefused || isBgpRefused ? 1 : 0);
     }
 }

@@ -12,6 +12,9 @@ import java.util.List;
  */
 record Shape(String name, String help, String type, List<String> labels) {
 
+    /** Left out when it is empty, as MetalLB does. To Prometheus that is the same. */
+    private static final String OPTIONAL = "vrf";
+
     // Families with the same labels get their series one after the other; one text serves all of them. Races are
     // harmless.
     private static String lastSeries = "";
@@ -38,6 +41,9 @@ record Shape(String name, String help, String type, List<String> labels) {
         }
         StringBuilder text = new StringBuilder("{");
         for (int i = 0; i < labels.size(); i++) {
+            if (i > 0 && values.get(i).isEmpty() && labels.get(i).equals(OPTIONAL)) {
+                continue;
+            }
             text.append(i == 0 ? "" : ",").append(labels.get(i)).append("=\"");
             escape(text, values.get(i), true);
             text.append('"');

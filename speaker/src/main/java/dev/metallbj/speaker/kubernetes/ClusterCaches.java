@@ -53,6 +53,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
 
     private static final long LOOK_NANOS = Duration.ofMillis(10).toNanos();
 
+    private final KubernetesClient client;
     private final Scope scope;
     private final Informers informers;
     private final Inbox inbox;
@@ -66,6 +67,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private final ServiceRevisions revisions = new ServiceRevisions();
     private final ConfigKeeper config;
     private volatile Optional<PodMembers> members = Optional.empty();
+    private volatile Optional<ClusterFollower> follower = Optional.empty();
+    private volatile Optional<ObjectCache<Pod>> ownPodCache = Optional.empty();
     private volatile Runnable speakerPodListener = () -> {};
     private volatile Runnable nodeListener = () -> {};
     private volatile Consumer<ParsedConfig> configListener = _ -> {};
@@ -73,16 +76,14 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /** Declares the caches; {@link #start} begins to fill them. */
     public ClusterCaches(
             KubernetesClient client, Scope scope, Inbox inbox, ClientMetrics metrics, EventRecorder events) {
+        this.client = client;
         this.scope = scope;
         this.informers = new Informers(client);
         this.filter = new ServiceFilter(scope.loadBalancerClass());
         this.events = events;
         this.inbox = inbox;
         this.endpoints = new EndpointTable(this::serviceChanged);
-        this.nodes = new NodeTable(scope.node(), () -> {
-            inbox.clusterChanged();
-            nodeListener.run();
-        });
+        this.nodes = new NodeTable(scope.node(), this::nodesChanged);
         this.speakerPods = new SpeakerPodTable(() -> {
             inbox.clusterChanged();
             speakerPodListener.run();
@@ -97,7 +98,10 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
                 Selection.in(scope.namespace(), IPAddressPool.class), counted(metrics, this::configChanged));
         ObjectCache<L2Advertisement> advertisements = informers.add(
                 Selection.in(scope.namespace(), L2Advertisement.class), counted(metrics, this::configChanged));
-        this.config = new ConfigKeeper(pools, advertisements, metrics, meaning -> configListener.accept(meaning));
+        this.config = new ConfigKeeper(pools, advertisements, metrics, meaning -> {
+            configListener.accept(meaning);
+            follower.ifPresent(ClusterFollower::clusterChanged);
+        });
         informers.add(Selection.everywhere(Node.class), counted(metrics, nodes::accept));
         informers.add(Selection.everywhere(EndpointSlice.class), counted(metrics, endpoints::accept));
         this.services = informers.add(
@@ -110,10 +114,43 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /** Begins to read; returns at once, also when the API server is not there yet. */
     public void start() {
         members.ifPresent(PodMembers::start);
-        informers.start(() -> {
-            inbox.clusterChanged();
-            nodeListener.run();
-        });
+        informers.start(this::nodesChanged);
+    }
+
+    private void nodesChanged() {
+        inbox.clusterChanged();
+        nodeListener.run();
+        follower.ifPresent(ClusterFollower::clusterChanged);
+    }
+
+    /** From now on it is told of changes too, and {@link #awaitReplacement} works without gossip as well. Once, on any thread. */
+    public void follow(ClusterFollower other) {
+        follower = Optional.of(other);
+        if (speakerPodCache.isEmpty() && !scope.ownPod().isEmpty()) {
+            Informers own = new Informers(client);
+            ownPodCache = Optional.of(own.add(Selection.one(scope.namespace(), scope.ownPod(), Pod.class), _ -> {}));
+            own.start();
+        }
+    }
+
+    /** {@link ClusterFollower#mayAnnounce} has other answers now. Any thread. */
+    public void followerChanged() {
+        inbox.clusterChanged();
+    }
+
+    @Override
+    public boolean isAnnouncedOtherwise(String pool) {
+        return follower.filter(other -> other.mayAnnounce(pool)).isPresent();
+    }
+
+    /** Whether all Services and nodes have been read, and {@link #configInUse} comes from the cluster. Any thread. */
+    public boolean isConfigRead() {
+        return informers.synced() && config.isRead();
+    }
+
+    /** The Node that this speaker runs on; empty when it is not known, or deleted. Any thread. */
+    public Optional<NodeView> ownNode() {
+        return nodes.own();
     }
 
     @Override
@@ -126,6 +163,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private void serviceChanged(String service) {
         if (informers.synced()) {
             inbox.serviceChanged(service);
+            follower.ifPresent(other -> other.serviceChanged(service));
         }
     }
 
@@ -198,7 +236,9 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     private Optional<Pod> ownPod() {
-        return speakerPodCache.flatMap(cache -> cache.get(scope.namespace() + "/" + scope.ownPod()));
+        return speakerPodCache
+                .or(() -> ownPodCache)
+                .flatMap(cache -> cache.get(scope.namespace() + "/" + scope.ownPod()));
     }
 
     /**

@@ -7,8 +7,6 @@ import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.metrics.ClientMetrics;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -27,6 +25,7 @@ final class ConfigKeeper {
     private final Consumer<ParsedConfig> listener;
     private volatile boolean changed = true;
     private volatile Config lastGood = Config.EMPTY;
+    private volatile boolean isRead;
     private String lastComplaint = "";
 
     /** @param listener is told what the configuration means each time it was read; must not block */
@@ -60,9 +59,14 @@ final class ConfigKeeper {
         return lastGood;
     }
 
+    /** Whether {@link #last} comes from the cluster. Any thread. */
+    boolean isRead() {
+        return isRead;
+    }
+
     private void parse() {
-        ParsedConfig meaning = ConfigParser.parse(all(pools), all(advertisements));
-        listener.accept(meaning);
+        ParsedConfig meaning = ConfigParser.parse(pools.all(), advertisements.all());
+
         switch (meaning) {
             case ParsedConfig.Valid(Config config, List<String> warnings) -> {
                 metrics.configLoaded();
@@ -76,6 +80,8 @@ final class ConfigKeeper {
                 say(invalid.summary(), "the configuration is invalid, the last valid one stays in effect");
             }
         }
+        isRead = true;
+        listener.accept(meaning);
     }
 
     private void say(String details, String sentence) {
@@ -86,11 +92,5 @@ final class ConfigKeeper {
                     .log(sentence);
         }
         lastComplaint = details;
-    }
-
-    private static <T extends HasMetadata> List<T> all(ObjectCache<T> cache) {
-        List<T> objects = new ArrayList<>(cache.size());
-        cache.forEach(objects::add);
-        return objects;
     }
 }

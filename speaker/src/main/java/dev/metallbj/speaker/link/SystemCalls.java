@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The functions of libc that a netlink socket needs, through JNA, which pcap4j has loaded anyway.
+ * The functions of libc that sockets need beyond what Java offers, through JNA, which pcap4j has loaded anyway.
  *
  * <p>{@code size_t} and {@code ssize_t} are longs: that is so on 64-bit Linux only. Buffers must be direct. Any thread; {@link #errno} is that of the
  * calling one.
  */
-final class SystemCalls {
+public final class SystemCalls {
     static final int EINTR = 4;
     static final int EAGAIN = 11;
     static final int ENODEV = 19;
@@ -25,31 +25,42 @@ final class SystemCalls {
     private SystemCalls() {}
 
     /** socket(2). */
-    static native int socket(int domain, int type, int protocol);
+    public static native int socket(int domain, int type, int protocol);
 
     /** bind(2). */
     static native int bind(int fd, ByteBuffer address, int length);
 
     /** setsockopt(2). */
-    static native int setsockopt(int fd, int level, int option, ByteBuffer value, int length);
+    public static native int setsockopt(int fd, int level, int option, ByteBuffer value, int length);
+
+    /** getsockopt(2) of an int. */
+    public static native int getsockopt(int fd, int level, int option, int[] value, int[] length);
+
+    /** sendto(2). */
+    public static native long sendto(
+            int fd, byte[] message, long length, int flags, ByteBuffer address, int addressLength);
 
     /** send(2). */
     static native long send(int fd, byte[] message, long length, int flags);
 
     /** recvfrom(2); waits as the socket says. */
-    static native long recvfrom(
+    public static native long recvfrom(
             int fd, ByteBuffer buffer, long length, int flags, ByteBuffer sender, ByteBuffer senderLength);
 
     /** close(2). */
-    static native int close(int fd);
+    public static native int close(int fd);
 
     /** Why the last call of this thread failed. */
     static int errno() {
         return Native.getLastError();
     }
 
-    /** @throws IOException with {@code what} and the number of the error if {@code result} is that of a failed call */
-    static int check(String what, int result) throws IOException {
+    /**
+     * Returns the result of a call.
+     *
+     * @throws IOException with {@code what} and the number of the error if it has failed
+     */
+    public static int check(String what, int result) throws IOException {
         if (result < 0) {
             throw new IOException(what + ": errno " + errno());
         }

@@ -1,8 +1,12 @@
 package dev.metallbj.speaker.report;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Who owns what a speaker says: its Pod, and the Node. When Kubernetes replaces the Pod, the Node keeps the addresses and the objects stay; they go with the Node.
@@ -23,6 +27,19 @@ record Owners(String pod, String podUid, String node, String nodeUid) {
             }
         }
         return references;
+    }
+
+    /** For what is true only while this speaker runs. */
+    Owners podAlone() {
+        return new Owners(pod, podUid, node, "");
+    }
+
+    /** The uids of an object's owners, in their order. */
+    static String uids(ObjectMeta metadata) {
+        List<OwnerReference> references = Objects.requireNonNullElse(metadata.getOwnerReferences(), List.of());
+        return references.stream()
+                .map(one -> Objects.requireNonNullElse(one.getUid(), ""))
+                .collect(Collectors.joining(" "));
     }
 
     /** What {@link StatusObject#owners} says when they are right; empty when they are not known. */

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.report;
 
+import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.kubernetes.Failure;
@@ -48,7 +49,11 @@ public final class SpeakerReports implements AnnouncedServices {
     private final Set<String> awayFromHome = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean awayTold = new AtomicBoolean();
     private final NodeReports nodeReports;
+    private final ClientMetrics metrics;
     private boolean begun;
+    private Optional<ParsedConfig> layer2 = Optional.empty();
+    private List<ConfigProblem> bgpProblems = List.of();
+    private List<String> bgpWarnings = List.of();
     private boolean configurationBegun;
     private Optional<String> podUid = Optional.empty();
 
@@ -76,6 +81,7 @@ public final class SpeakerReports implements AnnouncedServices {
         this.namespace = namespace;
         this.node = node;
         this.pod = pod;
+        this.metrics = metrics;
         this.seenUid = seenUid;
         this.nodeUid = nodeUid;
         this.machine = BatchedWrites.Machine.onOneThread("speaker-reports");
@@ -89,7 +95,29 @@ public final class SpeakerReports implements AnnouncedServices {
 
     /** The pools and advertisements have been read, and mean this. */
     public void read(ParsedConfig meaning) {
-        machine.owner().execute(() -> configuration.read(meaning));
+        machine.owner().execute(() -> {
+            layer2 = Optional.of(meaning);
+            sayConfiguration();
+        });
+    }
+
+    /** BGP's objects have been read, and this is wrong with them, or hardly meant. */
+    public void readBgp(List<ConfigProblem> problems, List<String> warnings) {
+        metrics.bgpRefused(!problems.isEmpty());
+        machine.owner().execute(() -> {
+            bgpProblems = problems;
+            bgpWarnings = warnings;
+            sayConfiguration();
+        });
+    }
+
+    private void sayConfiguration() {
+        layer2.ifPresent(meaning -> configuration.read(meaning.with(bgpProblems, bgpWarnings)));
+    }
+
+    /** Makes what keeps this node's objects about BGP. Once. */
+    public BgpStatuses bgpStatuses() {
+        return new BgpStatuses(client, new ServiceStatuses.Scope(namespace, node), this::owners, machine);
     }
 
     @Override

@@ -10,16 +10,13 @@ import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A ServiceL2Status as this speaker keeps it in memory, of which there may be as many as there are Services. */
@@ -41,10 +38,7 @@ public final class StatusObject extends BriefObject implements Namespaced {
         labelledService = labels.getOrDefault(ServiceL2Status.SERVICE_NAMESPACE_LABEL, "")
                 + "/"
                 + labels.getOrDefault(ServiceL2Status.SERVICE_NAME_LABEL, "");
-        List<OwnerReference> references = Objects.requireNonNullElse(metadata.getOwnerReferences(), List.of());
-        owners = references.stream()
-                .map(one -> Objects.requireNonNullElse(one.getUid(), ""))
-                .collect(Collectors.joining(" "));
+        owners = Owners.uids(metadata);
         super.setMetadata(metadata);
     }
 

@@ -270,7 +270,13 @@ public final class AnnouncementPlanner {
         if (noteRanking(known, decision)) {
             sharers.of(service).forEach(again);
         }
-        if (!leaving) {
+        if (decision instanceof Decision.Nobody nobody
+                && nobody.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
+                && known.placement
+                        .filter(one -> cluster.isAnnouncedOtherwise(one.pool()))
+                        .isPresent()) {
+            unannounced.close(service);
+        } else if (!leaving) {
             unannounced.decided(service, view, known, decision, now);
         }
         return switch (decision) {

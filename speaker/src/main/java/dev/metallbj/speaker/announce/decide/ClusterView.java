@@ -55,6 +55,11 @@ public interface ClusterView {
     /** The last good configuration. */
     Config config();
 
+    /** Whether the pool is meant for BGP, so that nothing is amiss when no L2Advertisement covers it. */
+    default boolean isAnnouncedOtherwise(String pool) {
+        return false;
+    }
+
     /** The speaker Pods that exist, as far as they were read; empty without gossip. */
     Collection<SpeakerPod> speakerPods();
 

@@ -79,6 +79,12 @@ public final class AnnounceMetrics {
         announced.remove(ip.toString(), other.orElse(node), LAYER2, service);
     }
 
+    /** By BGP the Service announces other addresses than before; either may be none. Any thread. */
+    public void byBgp(String service, List<IpAddress> before, List<IpAddress> now) {
+        before.forEach(ip -> announced.remove(ip.toString(), node, "bgp", service));
+        now.forEach(ip -> announced.set(1, ip.toString(), node, "bgp", service));
+    }
+
     /** The counters of an address that is announced from now on. */
     public AddressCounters counters(IpAddress ip) {
         String text = ip.toString();

@@ -40,6 +40,7 @@ public final class AnnouncementLog {
     private static final String ANNOUNCE_FAILED = "announceFailed";
 
     private final String node;
+    private final ServiceLines lines;
     private final ServiceEvents events;
     private final AnnouncedServices listener;
     private final ArrayDeque<Runnable> unsaid = new ArrayDeque<>();
@@ -53,6 +54,7 @@ public final class AnnouncementLog {
 
     public AnnouncementLog(String node, ServiceEvents events, AnnouncedServices listener) {
         this.node = node;
+        this.lines = new ServiceLines(LOG, PROTOCOL, node);
         this.events = events;
         this.listener = listener;
     }
@@ -83,7 +85,7 @@ public final class AnnouncementLog {
             String service, String pool, List<IpAddress> ips, long failoverNanos, Origin origin, boolean isAssigned) {
         Move move = move(origin);
         unsaid.add(() -> {
-            sayAnnounced(service, pool, ips);
+            lines.announced(service, pool, ips);
             if (isAssigned) {
                 sayAssigned(service, failoverNanos, move);
             }
@@ -103,28 +105,11 @@ public final class AnnouncementLog {
         return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
     }
 
-    private void sayAnnounced(String service, String pool, List<IpAddress> ips) {
-        // event, ips and protocol stay adjacent and in this order: users search for exactly that.
-        LOG.atInfo()
-                .addKeyValue("event", "serviceAnnounced")
-                .addKeyValue("ips", texts(ips))
-                .addKeyValue("protocol", PROTOCOL)
-                .addKeyValue("ip", ips.getFirst().toString())
-                .addKeyValue("pool", pool)
-                .addKeyValue("service", service)
-                .addKeyValue("node", node)
-                .log("service has IP, announcing");
-    }
-
     private void sayAssigned(String service, long failoverNanos, Move move) {
         String cause = failoverNanos == Announce.NO_FAILOVER
                 ? ""
                 : ", failover " + millis(failoverNanos) + " ms after its previous node was last heard from";
-        events.normal(
-                service,
-                "nodeAssigned",
-                "announcing from node \"" + node + "\" with protocol \"" + PROTOCOL + "\"" + cause,
-                move.annotations());
+        events.normal(service, "nodeAssigned", lines.assigned() + cause, move.annotations());
     }
 
     /** Another rule set is in force; 0 is MetalLB's own. Nothing is said when it is the same one. */
@@ -237,15 +222,7 @@ public final class AnnouncementLog {
     }
 
     private void sayWithdrawn(String service, List<IpAddress> ips, String reason) {
-        LOG.atInfo()
-                .addKeyValue("event", "serviceWithdrawn")
-                .addKeyValue("ips", texts(ips))
-                .addKeyValue("protocol", PROTOCOL)
-                .addKeyValue("ip", ips.getFirst().toString())
-                .addKeyValue("reason", reason)
-                .addKeyValue("service", service)
-                .addKeyValue("node", node)
-                .log("withdrawing service announcement");
+        lines.withdrawn(service, ips, reason);
     }
 
     /** This node should announce, but none of the interfaces can be used. */

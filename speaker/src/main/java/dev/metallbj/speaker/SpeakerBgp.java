@@ -1,0 +1,60 @@
+package dev.metallbj.speaker;
+
+import dev.metallbj.runtime.cli.Arguments;
+import dev.metallbj.runtime.kubernetes.Informers;
+import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.speaker.bgp.BgpAnnouncer;
+import dev.metallbj.speaker.bgp.BgpSettings;
+import dev.metallbj.speaker.kubernetes.PeerName;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
+
+/** Starts BGP when the first BGPPeer is seen. Until then it costs one watch, and none of its classes is loaded. Any thread. */
+final class SpeakerBgp {
+    private volatile Optional<BgpAnnouncer> announcer = Optional.empty();
+
+    /** Runs {@code onFirst} once, on the client's thread, as soon as there is a BGPPeer; that calls {@link #start}. */
+    void awaitPeer(KubernetesClient client, String namespace, Runnable onFirst) {
+        Informers informers = new Informers(client);
+        informers.add(Selection.in(namespace, PeerName.class), _ -> {
+            if (!isOn()) {
+                onFirst.run();
+                informers.close();
+            }
+        });
+        informers.start();
+    }
+
+    void start(Arguments flags, String namespace, BgpAnnouncer.Shared shared) {
+        BgpSettings settings = new BgpSettings(
+                flags.get(SpeakerFlags.NODE_NAME),
+                namespace,
+                flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
+                flags.get(SpeakerFlags.BGP_CORDON) == SpeakerFlags.OnCordon.DEPREFER,
+                flags.get(SpeakerFlags.BGP_DRAIN_TIME),
+                flags.get(SpeakerFlags.BGP_LOCAL_DELAY));
+        announcer = Optional.of(new BgpAnnouncer(settings, shared));
+        announcer.get().start();
+    }
+
+    boolean isOn() {
+        return announcer.isPresent();
+    }
+
+    // No method references here: they would load the class.
+    void linksChanged() {
+        if (isOn()) {
+            announcer.orElseThrow().linksChanged();
+        }
+    }
+
+    void leave(boolean isReplaced) {
+        if (isOn()) {
+            announcer.orElseThrow().leave(isReplaced);
+        }
+    }
+
+    boolean awaitLeft() throws InterruptedException {
+        return !isOn() || announcer.orElseThrow().awaitLeft();
+    }
+}

@@ -1,0 +1,316 @@
+package dev.metallbj.speaker.bgp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.Config;
+import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.bgp.BgpConfig;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.crd.ParsedConfig;
+import dev.metallbj.crd.bgp.AdvertisedPools;
+import dev.metallbj.crd.bgp.BgpObjects;
+import dev.metallbj.crd.bgp.BgpParser;
+import dev.metallbj.crd.bgp.ParsedBgp;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.runtime.http.Health;
+import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.thread.WorkThreads;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.bgp.peering.PeerMetrics;
+import dev.metallbj.speaker.bgp.peering.SessionLoop;
+import dev.metallbj.speaker.bgp.routes.LocalDelay;
+import dev.metallbj.speaker.bgp.routes.Route;
+import dev.metallbj.speaker.bgp.routes.RouteDecision;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
+import dev.metallbj.speaker.bgp.routes.RouteRules;
+import dev.metallbj.speaker.bgp.routes.RouteTable;
+import dev.metallbj.speaker.kubernetes.ClusterCaches;
+import dev.metallbj.speaker.kubernetes.ClusterFollower;
+import dev.metallbj.speaker.report.BgpStatuses;
+import dev.metallbj.speaker.report.SpeakerReports;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.CRC32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides about the Services that have changed, and hands the routes to the sessions. No router is dialled before everything has been read and decided: half
+ * a list would make it move traffic twice. Public methods are for any thread.
+ */
+public final class BgpAnnouncer implements ClusterFollower {
+    private static final Logger LOG = LoggerFactory.getLogger(BgpAnnouncer.class);
+    private static final int SAID_AT_ONCE = 50;
+
+    /** A rolling update waits no longer than this for a speaker's sessions. */
+    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+    /** Beyond the drain time, for the last messages. */
+    private static final Duration LAST_WORDS = Duration.ofMillis(1_200);
+
+    /** The parts of the speaker that BGP shares with layer 2. */
+    public record Shared(
+            KubernetesClient client,
+            ClusterCaches cluster,
+            SpeakerReports reports,
+            EventRecorder events,
+            Metrics metrics,
+            AnnounceMetrics announced,
+            Health health) {}
+
+    private final BgpSettings settings;
+    private final ClusterCaches cluster;
+    private final SpeakerReports reports;
+    private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("bgp-routes");
+    private final BgpCaches caches;
+    private final BgpStatuses statuses;
+    private final PeerMetrics metrics;
+    private final ServiceLog serviceLog;
+    private final SessionLog sessionLog;
+    private final LocalDelay localDelay;
+    private final Optional<Health.Condition> starting;
+    private final RouteTable table = new RouteTable();
+    private final Set<String> changedServices = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean configChanged = new AtomicBoolean(true);
+    private final AtomicBoolean turnDue = new AtomicBoolean();
+
+    private Optional<RouteRules> rules = Optional.empty();
+    private List<ConfigProblem> problems = List.of();
+    private boolean retryDue;
+    private volatile Optional<Set<String>> advertisedPools = Optional.empty();
+    private volatile Optional<SessionLoop> sessions = Optional.empty();
+    private volatile boolean leaving;
+    private volatile long leftBy;
+
+    /** Nothing is read before {@link #start}. */
+    public BgpAnnouncer(BgpSettings settings, Shared shared) {
+        this.settings = settings;
+        cluster = shared.cluster();
+        reports = shared.reports();
+        caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
+        statuses = reports.bgpStatuses();
+        metrics = new PeerMetrics(shared.metrics());
+        serviceLog = new ServiceLog(settings.node(), cluster, shared.announced(), statuses, table);
+        sessionLog = new SessionLog(settings.node(), thread, caches, shared.events(), statuses, this::noteStarted);
+        localDelay = new LocalDelay(settings.localDelay());
+        // A speaker that is ready stays so when the first peer is made.
+        starting = shared.health().missing().isEmpty()
+                ? Optional.empty()
+                : Optional.of(shared.health().condition("bgp", "the routers have not been dialled yet"));
+    }
+
+    public void start() {
+        cluster.follow(this);
+        caches.start();
+        starting.ifPresent(ready -> after(START_LIMIT, ready::holds));
+    }
+
+    @Override
+    public void serviceChanged(String service) {
+        changedServices.add(service);
+        wake();
+    }
+
+    @Override
+    public void clusterChanged() {
+        configChanged.set(true);
+        wake();
+    }
+
+    @Override
+    public boolean mayAnnounce(String pool) {
+        return advertisedPools.map(pools -> pools.contains(pool)).orElse(true);
+    }
+
+    /** An interface or address of the node has changed. */
+    public void linksChanged() {
+        sessions.ifPresent(SessionLoop::dialSoon);
+    }
+
+    /**
+     * Begins to end all sessions without losing traffic.
+     *
+     * @param isReplaced whether another speaker follows on this node
+     */
+    public void leave(boolean isReplaced) {
+        leaving = true;
+        leftBy = System.nanoTime() + settings.drainTime().plus(LAST_WORDS).toNanos();
+        sessions.ifPresent(loop -> loop.leave(isReplaced, settings.drainTime()));
+    }
+
+    /** Waits until the sessions have ended, or should have; returns whether they have. */
+    public boolean awaitLeft() throws InterruptedException {
+        Optional<SessionLoop> loop = sessions;
+        return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(leftBy - System.nanoTime()));
+    }
+
+    private void wake() {
+        if (turnDue.compareAndSet(false, true)) {
+            thread.execute(() -> {
+                turnDue.set(false); // before looking: what comes meanwhile is looked at again
+                try {
+                    turn();
+                } catch (IOException | RuntimeException defect) {
+                    LOG.atError().setCause(defect).log("unexpected failure while deciding about BGP routes");
+                    retryLater();
+                }
+            });
+        }
+    }
+
+    private void turn() throws IOException {
+        if (leaving || !cluster.isConfigRead()) {
+            return;
+        }
+        boolean isFirst = rules.isEmpty();
+        boolean reconfigured = configChanged.getAndSet(false);
+        if (reconfigured) {
+            caches.objects().ifPresentOrElse(this::configure, this::retryLater);
+        }
+        if (rules.isEmpty()) {
+            changedServices.clear();
+            return;
+        }
+        for (String service : List.copyOf(changedServices)) {
+            changedServices.remove(service);
+            decide(rules.get(), service, isFirst);
+        }
+        Map<Cidr, Route> changes = table.takeChanges();
+        if (reconfigured || !changes.isEmpty()) {
+            send(rules.get(), changes);
+        }
+        noteStarted();
+        if (serviceLog.flush(SAID_AT_ONCE)) {
+            statuses.begin();
+        } else {
+            wake();
+        }
+    }
+
+    private void configure(BgpObjects objects) {
+        Config pools = cluster.configInUse();
+        Optional<NodeView> own = cluster.ownNode();
+        NodeView node = own.orElseGet(() -> new NodeView(settings.node(), Map.of(), false, false));
+        ParsedBgp parsed = BgpParser.parse(
+                objects,
+                pools.pools(),
+                node.labels(),
+                rules.map(RouteRules::config).orElse(BgpConfig.EMPTY));
+        report(parsed);
+        Optional<Set<String>> advertised = Optional.of(
+                objects.peers().isEmpty() ? Set.of() : AdvertisedPools.of(objects.advertisements(), pools.pools()));
+        if (!advertised.equals(advertisedPools)) {
+            advertisedPools = advertised;
+            cluster.followerChanged();
+        }
+        RouteRules next = new RouteRules(
+                pools, own.isPresent() ? parsed.config() : BgpConfig.EMPTY, node, settings.ignoreExcludeLabel());
+        if (!rules.equals(Optional.of(next))) {
+            rules = Optional.of(next);
+            table.configure(next.config());
+            changedServices.addAll(table.services());
+            cluster.forEachService(changedServices::add);
+        }
+    }
+
+    private void report(ParsedBgp parsed) {
+        reports.readBgp(parsed.problems(), parsed.warnings());
+        if (!parsed.problems().isEmpty() && !parsed.problems().equals(problems)) {
+            LOG.atWarn()
+                    .addKeyValue("event", "configuration")
+                    .addKeyValue("problems", new ParsedConfig.Invalid(parsed.problems()).summary())
+                    .log(
+                            "some BGP objects are invalid: each keeps its last valid form or is ignored, and the rest is in effect");
+        }
+        problems = parsed.problems();
+    }
+
+    private void decide(RouteRules present, String service, boolean isFirst) {
+        Optional<Announce> before = table.get(service);
+        Lookup lookup = cluster.service(service);
+        RouteDecision decision = switch (lookup) {
+            case Lookup.Present(ServiceView view) -> present.decide(view, before);
+            case Lookup.Absent(String reason) -> new Withhold(reason);
+        };
+        if (decision instanceof Announce announce && announce.peers().isEmpty()) {
+            decision = new Withhold("noPeers");
+        }
+        boolean isLocal = lookup instanceof Lookup.Present(ServiceView view)
+                && view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL;
+        if (localDelay.holdsBack(
+                service, isLocal && !isFirst && before.isEmpty() && decision instanceof Announce, System.nanoTime())) {
+            after(settings.localDelay(), () -> serviceChanged(service));
+            return;
+        }
+        table.put(service, decision);
+        serviceLog.decided(service, before, decision);
+    }
+
+    private void send(RouteRules present, Map<Cidr, Route> changes) throws IOException {
+        List<Peer> peers = present.config().peers();
+        if (sessions.isEmpty() && !peers.isEmpty()) {
+            sessions = Optional.of(new SessionLoop(metrics, sessionLog, BgpAnnouncer::sessionsFailed));
+        }
+        // After a reboot the speaker may be there before kube-proxy.
+        boolean depreferred = settings.depreferCordoned() && present.node().unschedulable() || !cluster.hasBeenReady();
+        sessions.ifPresent(
+                loop -> loop.apply(new SessionLoop.Plan(peers, changes, depreferred, identifier(present.node()))));
+        if (peers.isEmpty()) {
+            sessions = Optional.empty();
+        }
+    }
+
+    /** Routers must not go on with routes that nobody looks after; the kubelet starts another speaker. */
+    private static void sessionsFailed(Throwable defect) {
+        LOG.atError().setCause(defect).log("unexpected failure in the loop of the BGP sessions, stopping");
+        Runtime.getRuntime().halt(1);
+    }
+
+    /** Its IPv4 address, or else what MetalLB makes of its name. */
+    private static int identifier(NodeView node) {
+        return node.addresses().stream()
+                .filter(IpAddress::isV4)
+                .findFirst()
+                .map(IpAddress::v4Bits)
+                .orElseGet(() -> {
+                    CRC32 sum = new CRC32();
+                    sum.update(node.name().getBytes(UTF_8));
+                    return Integer.reverseBytes((int) Math.max(1, sum.getValue()));
+                });
+    }
+
+    private void noteStarted() {
+        if (rules.isPresent() && rules.get().config().peers().stream().allMatch(sessionLog::wasTried)) {
+            starting.ifPresent(Health.Condition::holds);
+        }
+    }
+
+    private void retryLater() {
+        if (!retryDue) {
+            retryDue = true;
+            after(BgpCaches.SECRET_PATIENCE, () -> {
+                retryDue = false;
+                clusterChanged();
+            });
+        }
+    }
+
+    private void after(Duration delay, Runnable task) {
+        var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+}

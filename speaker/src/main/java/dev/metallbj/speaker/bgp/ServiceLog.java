@@ -1,0 +1,93 @@
+package dev.metallbj.speaker.bgp;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
+import dev.metallbj.speaker.announce.telemetry.ServiceLines;
+import dev.metallbj.speaker.bgp.routes.RouteDecision;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
+import dev.metallbj.speaker.bgp.routes.RouteTable;
+import dev.metallbj.speaker.report.BgpStatuses;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells users which Services are announced by BGP: log, Events, metric and ServiceBGPStatus. Routes go first: it is all said at {@link #flush}. */
+final class ServiceLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceLog.class);
+
+    private record Transition(String service, Optional<Announce> before, RouteDecision after) {}
+
+    private final String node;
+    private final ServiceLines lines;
+    private final ServiceEvents events;
+    private final AnnounceMetrics metrics;
+    private final BgpStatuses statuses;
+    private final RouteTable table;
+    private final Queue<Transition> unsaid = new ArrayDeque<>();
+    private final Set<String> clashing = new HashSet<>();
+
+    ServiceLog(String node, ServiceEvents events, AnnounceMetrics metrics, BgpStatuses statuses, RouteTable table) {
+        this.node = node;
+        this.lines = new ServiceLines(LOG, "bgp", node);
+        this.events = events;
+        this.metrics = metrics;
+        this.statuses = statuses;
+        this.table = table;
+    }
+
+    void decided(String service, Optional<Announce> before, RouteDecision after) {
+        if (before.isPresent() ? !before.get().equals(after) : after instanceof Announce) {
+            unsaid.add(new Transition(service, before, after));
+        }
+    }
+
+    /** Says at most so many; returns whether all is said. */
+    boolean flush(int limit) {
+        for (int i = 0; i < limit && !unsaid.isEmpty(); i++) {
+            say(unsaid.remove());
+        }
+        return unsaid.isEmpty();
+    }
+
+    private void say(Transition one) {
+        String service = one.service();
+        List<IpAddress> before = one.before().map(Announce::ips).orElse(List.of());
+        switch (one.after()) {
+            case Announce now -> {
+                statuses.service(service, now.peers());
+                if (!now.ips().equals(before)) {
+                    metrics.byBgp(service, before, now.ips());
+                    lines.announced(service, now.pool(), now.ips());
+                    events.normal(service, "nodeAssigned", lines.assigned(), Map.of());
+                }
+                sayClash(service, table.clashing(now));
+            }
+            case RouteDecision.Withhold(String reason) -> {
+                statuses.service(service, List.of());
+                metrics.byBgp(service, before, List.of());
+                clashing.remove(service);
+                lines.withdrawn(service, before, reason);
+            }
+        }
+    }
+
+    private void sayClash(String service, Set<String> advertisements) {
+        if (advertisements.isEmpty()) {
+            clashing.remove(service);
+        } else if (clashing.add(service)) {
+            events.warning(
+                    service,
+                    "ConflictingAdvertisements",
+                    "the BGPAdvertisements " + String.join(", ", advertisements)
+                            + " give one route different values of localPref, and node \"" + node
+                            + "\" sends the highest: make them equal, or give them different peers or nodes");
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.metallbj.speaker.bgp;
+
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.speaker.bgp.peering.PeerListener;
+import dev.metallbj.speaker.bgp.peering.PeerStatus;
+import dev.metallbj.speaker.bgp.state.Effect;
+import dev.metallbj.speaker.bgp.state.SessionState;
+import dev.metallbj.speaker.report.BgpStatuses;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** Tells users what happens to sessions: log, Events on the BGPPeer, and BGPSessionState. Is told on the sessions' thread, and works on another. */
+final class SessionLog implements PeerListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLog.class);
+
+    private record Seen(PeerStatus status, Instant since) {}
+
+    private final String node;
+    private final Executor thread;
+    private final BgpCaches caches;
+    private final EventRecorder events;
+    private final BgpStatuses statuses;
+    private final Runnable onChange;
+    private final Map<String, Seen> sessions = new HashMap<>();
+
+    SessionLog(
+            String node,
+            Executor thread,
+            BgpCaches caches,
+            EventRecorder events,
+            BgpStatuses statuses,
+            Runnable onChange) {
+        this.node = node;
+        this.thread = thread;
+        this.caches = caches;
+        this.events = events;
+        this.statuses = statuses;
+        this.onChange = onChange;
+    }
+
+    /** Whether the first attempt with the peer has ended, well or not. */
+    boolean wasTried(Peer peer) {
+        Seen seen = sessions.get(peer.name());
+        return seen != null && (seen.status().isUp() || !seen.status().reason().isEmpty());
+    }
+
+    @Override
+    public void changed(PeerStatus status) {
+        thread.execute(() -> {
+            Peer peer = status.peer();
+            Seen before = sessions.get(peer.name());
+            if (before == null) {
+                about(peer, LOG.atInfo().addKeyValue("event", "peerAdded")).log("BGP peer added, dialling");
+            }
+            if (status.isUp() && (before == null || before.status().announced() != status.announced())) {
+                about(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
+                        .addKeyValue("numAds", status.announced())
+                        .log("routes sent to the BGP peer");
+            }
+            Instant since = before != null && before.status().isUp() == status.isUp()
+                    ? before.since()
+                    : Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            sessions.put(peer.name(), new Seen(status, since));
+            // Attempts that fail for the same reason are no news, and would be written for ever.
+            SessionState state = status.reason().isEmpty() ? status.state() : SessionState.ACTIVE;
+            statuses.session(new BgpStatuses.SessionFacts(
+                    peer, state.toString(), status.bfdUp(), status.announced(), since, status.reason()));
+            onChange.run();
+        });
+    }
+
+    @Override
+    public void report(Peer peer, Effect.Report report) {
+        String text = report.text();
+        thread.execute(() -> {
+            switch (report.kind()) {
+                case UP ->
+                    say(
+                            peer,
+                            LOG.atInfo().addKeyValue("event", "sessionUp"),
+                            EventRecorder.Type.NORMAL,
+                            "SessionUp",
+                            "is up: " + text);
+                case ENDED ->
+                    say(
+                            peer,
+                            LOG.atInfo().addKeyValue("event", "sessionDown"),
+                            EventRecorder.Type.NORMAL,
+                            "SessionDown",
+                            "was ended: " + text);
+                case DOWN ->
+                    say(
+                            peer,
+                            LOG.atWarn().addKeyValue("event", "sessionDown"),
+                            EventRecorder.Type.WARNING,
+                            "SessionDown",
+                            "is down: " + text);
+                case REFUSED ->
+                    say(
+                            peer,
+                            LOG.atWarn().addKeyValue("event", "sessionRefused"),
+                            EventRecorder.Type.WARNING,
+                            "SessionRefused",
+                            "does not come up: " + text);
+                case EXISTS ->
+                    say(
+                            peer,
+                            LOG.atWarn().addKeyValue("event", "sessionExists"),
+                            EventRecorder.Type.WARNING,
+                            "SessionExists",
+                            "is not opened: " + text);
+                case WARNING ->
+                    say(
+                            peer,
+                            LOG.atWarn().addKeyValue("event", "sessionDegraded"),
+                            EventRecorder.Type.WARNING,
+                            "SessionDegraded",
+                            "needs a look: " + text);
+                case NOTIFICATION ->
+                    about(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
+                            .addKeyValue("code", text)
+                            .log("the BGP peer sent a NOTIFICATION");
+            }
+        });
+    }
+
+    @Override
+    public void removed(Peer peer) {
+        thread.execute(() -> {
+            sessions.remove(peer.name());
+            statuses.noSession(peer.name());
+            about(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
+        });
+    }
+
+    private void say(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, String reason, String what) {
+        String message = "the BGP session of node \"" + node + "\" " + what;
+        about(peer, line).log(message);
+        caches.peer(peer.name()).ifPresent(object -> events.record(object, type, reason, message));
+    }
+
+    private static LoggingEventBuilder about(Peer peer, LoggingEventBuilder line) {
+        return line.addKeyValue("peer", peer.transport().toString()).addKeyValue("name", peer.name());
+    }
+}

@@ -1,0 +1,204 @@
+package dev.metallbj.speaker.bgp.bfd;
+
+import dev.metallbj.config.bgp.BfdProfile;
+import dev.metallbj.speaker.bgp.bfd.ControlPacket.State;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+
+/**
+ * One BFD session (RFC 5880 section 6.8). After any call the owner sends what {@link #tick} gives, until it gives nothing.
+ *
+ * <p>It can outlive its process: the old one agrees with the router on a long interval ({@link #slowDown}), and the new one, which has the same
+ * discriminator, goes on from the router's next packet.
+ */
+public final class BfdSession {
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final long SLOW_MICROS = 1_000_000;
+    private static final int DETECTION_TIME_EXPIRED = 1;
+    private static final int NEIGHBOUR_SIGNALLED_DOWN = 3;
+    private static final int ADMINISTRATIVELY_DOWN = 7;
+    private static final ControlPacket NOTHING_HEARD = new ControlPacket(State.DOWN, 0, 0, 0, 0, 0, 0, 1);
+
+    /** In microseconds. */
+    private record Intervals(long transmit, long receive) {}
+
+    private final int discriminator;
+    private final DoubleSupplier random;
+    private BfdProfile profile;
+    private State state = State.DOWN;
+    private ControlPacket remote = NOTHING_HEARD;
+    private int diagnostic;
+    private long slowMicros;
+
+    /** What our packets say; a poll sequence runs while the router has not confirmed it. */
+    private Intervals offered;
+
+    private Intervals confirmed;
+    private boolean owesFinal;
+    private boolean hasNews = true;
+    private long listenUntil;
+    private long heardAt;
+    private long sentAt;
+    private double jitter = 1;
+    private int failures;
+
+    /**
+     * One that is down.
+     *
+     * @param discriminator not 0, and the same for this path in every process
+     * @param mayResume whether it first listens for a session that an earlier process has left up: a single "Down" would end that
+     * @param random from 0 to 1, for jitter
+     */
+    public BfdSession(BfdProfile profile, int discriminator, boolean mayResume, DoubleSupplier random, long now) {
+        this.profile = profile;
+        this.discriminator = discriminator;
+        this.random = random;
+        this.offered = wanted();
+        this.confirmed = offered;
+        this.listenUntil = mayResume ? now + 3000 * Math.max(SLOW_MICROS, offered.receive()) : now;
+    }
+
+    public boolean isUp() {
+        return state == State.UP;
+    }
+
+    /** How often the path was found dead. A router that switches BFD off does not count (RFC 5882 section 3.2). */
+    public int failures() {
+        return failures;
+    }
+
+    /** Whether the router has confirmed the intervals that are wanted. */
+    public boolean isSettled() {
+        return !isUp() || confirmed.equals(wanted());
+    }
+
+    public void configure(BfdProfile next) {
+        profile = next;
+    }
+
+    /** Asks the router to bear so long a silence. */
+    public void slowDown(Duration silence) {
+        slowMicros = silence.toNanos() / 1000 / profile.detectMultiplier();
+    }
+
+    /** Tells the router that the session ends, and the path has not failed. */
+    public void shutDown() {
+        enter(State.ADMIN_DOWN, ADMINISTRATIVELY_DOWN);
+    }
+
+    /** Section 6.8.6. */
+    public void received(ControlPacket packet, long now) {
+        if (packet.yours() != 0 && packet.yours() != discriminator || state == State.ADMIN_DOWN) {
+            return;
+        }
+        boolean resumes = now < listenUntil && packet.state() == State.UP;
+        listenUntil = Long.MIN_VALUE;
+        remote = packet;
+        heardAt = now;
+        owesFinal |= packet.has(ControlPacket.POLL);
+        if (packet.has(ControlPacket.FINAL)) {
+            confirmed = offered;
+        }
+        if (resumes) {
+            // Whatever the router remembers, it is polled for the present intervals.
+            offered = new Intervals(Integer.MAX_VALUE, offered.receive());
+            confirmed = offered;
+            enter(State.UP, 0);
+        } else {
+            follow(packet.state());
+        }
+    }
+
+    private void follow(State theirs) {
+        if (theirs == State.ADMIN_DOWN && state != State.DOWN) {
+            enter(State.DOWN, NEIGHBOUR_SIGNALLED_DOWN);
+        } else if (theirs == State.DOWN && state == State.UP) {
+            failures++;
+            enter(State.DOWN, NEIGHBOUR_SIGNALLED_DOWN);
+        } else if (theirs == State.DOWN && state == State.DOWN) {
+            enter(State.INIT, diagnostic);
+        } else if (theirs == State.INIT && state != State.UP || theirs == State.UP && state == State.INIT) {
+            enter(State.UP, 0);
+        }
+    }
+
+    /** What time alone brings, and the packet to send now. Whatever has arrived must have been {@link #received} before. */
+    public Optional<ControlPacket> tick(long now) {
+        if (now >= expiresAt()) {
+            remote = NOTHING_HEARD;
+            failures += isUp() ? 1 : 0;
+            if (state == State.UP || state == State.INIT) {
+                enter(State.DOWN, DETECTION_TIME_EXPIRED);
+            }
+        }
+        if (!isUp()) {
+            offered = wanted();
+            confirmed = offered;
+        }
+        if (owesFinal) {
+            owesFinal = false;
+            return Optional.of(packet(ControlPacket.FINAL));
+        }
+        if (!isPolling() && !isSettled()) {
+            offered = wanted();
+            hasNews = true;
+        }
+        if (now < sendAt()) {
+            return Optional.empty();
+        }
+        hasNews = false;
+        sentAt = now;
+        jitter = 1 - random.getAsDouble() / 4;
+        return Optional.of(packet(isPolling() ? ControlPacket.POLL : 0));
+    }
+
+    /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} = never. */
+    public long nextDue() {
+        return Math.min(sendAt(), expiresAt());
+    }
+
+    /** Sections 6.8.3 and 6.8.7: slower only when the router has confirmed it. */
+    private long sendAt() {
+        boolean onDemand = remote.has(ControlPacket.DEMAND) && isUp() && remote.state() == State.UP && !isPolling();
+        if (profile.passive() && remote.mine() == 0 || !hasNews && (remote.receiveMicros() == 0 || onDemand)) {
+            return NEVER;
+        }
+        long micros = Math.max(Math.min(offered.transmit(), confirmed.transmit()), remote.receiveMicros());
+        return hasNews ? listenUntil : sentAt + (long) (1000 * micros * jitter);
+    }
+
+    /** Sections 6.8.3 and 6.8.4: stricter only when the router has confirmed it. */
+    private long expiresAt() {
+        long micros = Math.max(Math.max(offered.receive(), confirmed.receive()), remote.transmitMicros());
+        return remote.mine() == 0 ? NEVER : heardAt + 1000 * micros * remote.multiplier();
+    }
+
+    private boolean isPolling() {
+        return !offered.equals(confirmed);
+    }
+
+    private Intervals wanted() {
+        return new Intervals(
+                Math.max(1000L * profile.transmitMillis(), isUp() ? slowMicros : SLOW_MICROS),
+                1000L * profile.receiveMillis());
+    }
+
+    private void enter(State next, int why) {
+        state = next;
+        diagnostic = why;
+        hasNews = true;
+    }
+
+    private ControlPacket packet(int flags) {
+        return new ControlPacket(
+                state,
+                diagnostic,
+                flags,
+                profile.detectMultiplier(),
+                discriminator,
+                remote.mine(),
+                offered.transmit(),
+                offered.receive());
+    }
+}

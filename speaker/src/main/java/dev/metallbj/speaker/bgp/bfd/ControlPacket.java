@@ -1,0 +1,88 @@
+package dev.metallbj.speaker.bgp.bfd;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A BFD control packet without authentication (RFC 5880 section 4.1). Ours never ask for echo packets.
+ *
+ * @param flags {@link #POLL}, {@link #FINAL}, {@link #DEMAND}
+ * @param mine the sender's discriminator
+ * @param yours the receiver's; 0 = not known
+ * @param transmitMicros how often the sender would like to send, at most
+ * @param receiveMicros how often it can receive, at most; 0 = it wants no packets
+ */
+public record ControlPacket(
+        State state,
+        int diagnostic,
+        int flags,
+        int multiplier,
+        int mine,
+        int yours,
+        long transmitMicros,
+        long receiveMicros) {
+    static final int POLL = 0x20;
+    static final int FINAL = 0x10;
+    static final int DEMAND = 0x02;
+
+    private static final int AUTHENTICATED_OR_MULTIPOINT = 0x05;
+    private static final int VERSION = 1;
+    private static final int LENGTH = 24;
+    private static final List<State> BY_CODE = List.of(State.values());
+
+    /** Of a session, in the order of the codes. */
+    public enum State {
+        ADMIN_DOWN,
+        DOWN,
+        INIT,
+        UP
+    }
+
+    /** Empty for what section 6.8.6 discards whatever the session. */
+    public static Optional<ControlPacket> read(ByteBuffer bytes) {
+        int available = bytes.remaining();
+        if (available < LENGTH) {
+            return Optional.empty();
+        }
+        int first = Byte.toUnsignedInt(bytes.get());
+        int second = Byte.toUnsignedInt(bytes.get());
+        int multiplier = Byte.toUnsignedInt(bytes.get());
+        int length = Byte.toUnsignedInt(bytes.get());
+        ControlPacket packet = new ControlPacket(
+                BY_CODE.get(second >> 6),
+                first & 0x1f,
+                second & 0x3f,
+                multiplier,
+                bytes.getInt(),
+                bytes.getInt(),
+                Integer.toUnsignedLong(bytes.getInt()),
+                Integer.toUnsignedLong(bytes.getInt()));
+        boolean valid = first >> 5 == VERSION
+                && length >= LENGTH
+                && length <= available
+                && multiplier != 0
+                && !packet.has(AUTHENTICATED_OR_MULTIPOINT)
+                && packet.mine != 0
+                && (packet.yours != 0 || packet.state == State.DOWN || packet.state == State.ADMIN_DOWN);
+        return valid ? Optional.of(packet) : Optional.empty();
+    }
+
+    public ByteBuffer bytes() {
+        return ByteBuffer.allocate(LENGTH)
+                .put((byte) (VERSION << 5 | diagnostic))
+                .put((byte) (BY_CODE.indexOf(state) << 6 | flags))
+                .put((byte) multiplier)
+                .put((byte) LENGTH)
+                .putInt(mine)
+                .putInt(yours)
+                .putInt((int) transmitMicros)
+                .putInt((int) receiveMicros)
+                .putInt(0)
+                .flip();
+    }
+
+    boolean has(int flag) {
+        return (flags & flag) != 0;
+    }
+}

@@ -1,0 +1,222 @@
+package dev.metallbj.speaker.bgp.peering;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.metallbj.config.bgp.BfdProfile;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.runtime.metrics.Counter;
+import dev.metallbj.speaker.bgp.bfd.BfdSession;
+import dev.metallbj.speaker.bgp.bfd.ControlPacket;
+import dev.metallbj.speaker.bgp.socket.RouterPath;
+import dev.metallbj.speaker.bgp.socket.SocketOptions;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** The BFD sessions on their sockets (RFC 5881, RFC 5883): one for each pair of addresses, however many peers use it. */
+final class BfdPaths {
+    private static final int SINGLE_HOP_PORT = 3784;
+    private static final int MULTI_HOP_PORT = 4784;
+    private static final int FIRST_SOURCE_PORT = 49152;
+    private static final int SOURCE_PORTS = 16384;
+    private static final int PORTS_TRIED = 64;
+
+    /** A flood must not keep the loop from its timers. */
+    private static final int PACKETS_AT_ONCE = 256;
+
+    private record Port(InetSocketAddress address, String device) {}
+
+    private record Key(Port port, InetAddress router) {}
+
+    private record Receiver(DatagramChannel channel, SocketOptions options) {}
+
+    /** One session, and who uses it. */
+    final class Watched {
+        final BfdSession session;
+        private final Key key;
+        private final DatagramChannel sender;
+        private final Counter sent;
+        private final Counter received;
+        private int minimumTtl = 255;
+        private int users;
+
+        private Watched(Key key, Peer peer, BfdProfile profile, long now) throws IOException {
+            CRC32 sum = new CRC32();
+            sum.update(key.port().address().getAddress().getAddress());
+            sum.update(key.router().getAddress());
+            sum.update((key.port().device() + " " + key.port().address().getPort()).getBytes(UTF_8));
+            this.key = key;
+            this.session = new BfdSession(profile, (int) sum.getValue() | 1, peer.gracefulRestart(), Math::random, now);
+            this.sender = openSender(key, sum.getValue());
+            this.sent = metrics.bfd(PeerMetrics.Count.BFD_SENT, peer.transport());
+            this.received = metrics.bfd(PeerMetrics.Count.BFD_RECEIVED, peer.transport());
+        }
+
+        private void tick(long now) {
+            for (Optional<ControlPacket> next = session.tick(now); next.isPresent(); next = session.tick(now)) {
+                try {
+                    sender.send(
+                            next.get().bytes(),
+                            new InetSocketAddress(
+                                    key.router(), key.port().address().getPort()));
+                    sent.increment();
+                } catch (IOException _) {
+                    // As a packet lost on the way: to notice that is what the session is for.
+                }
+            }
+        }
+
+        /**
+         * A peer needs it no more.
+         *
+         * @param silently whether the router is to go on waiting for the next process
+         */
+        void release(boolean silently, long now) {
+            if (--users > 0) {
+                return;
+            }
+            if (!silently) {
+                session.shutDown();
+                tick(now);
+            }
+            paths.remove(key);
+            SessionLoop.close(sender);
+            closeIfUnused(key.port());
+        }
+    }
+
+    private final Selector selector;
+    private final PeerMetrics metrics;
+    private final Map<Key, Watched> paths = new HashMap<>();
+    private final Map<Port, Receiver> receivers = new HashMap<>();
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(256);
+
+    BfdPaths(Selector selector, PeerMetrics metrics) {
+        this.selector = selector;
+        this.metrics = metrics;
+    }
+
+    /** The session for the path, until it is released. */
+    Watched acquire(RouterPath path, Peer peer, BfdProfile profile, long now) throws IOException {
+        boolean multiHop = peer.multiHop() || !path.local().onLink();
+        Port port = new Port(
+                new InetSocketAddress(path.source(), multiHop ? MULTI_HOP_PORT : SINGLE_HOP_PORT), path.device());
+        Key key = new Key(port, path.router());
+        try {
+            int ttl = multiHop ? profile.minimumTtl() : 255;
+            // One socket, and so one limit, for all routers that send to this port.
+            receiver(port)
+                    .options()
+                    .minimumTtl(on(port).filter(other -> !other.key.equals(key))
+                            .mapToInt(other -> other.minimumTtl)
+                            .reduce(ttl, Math::min));
+            Watched watched = paths.get(key);
+            if (watched == null) {
+                watched = new Watched(key, peer, profile, now);
+                paths.put(key, watched);
+            }
+            watched.minimumTtl = ttl;
+            watched.session.configure(profile);
+            watched.users++;
+            return watched;
+        } catch (BindException taken) {
+            throw new IOException(
+                    "UDP port " + port.address().getPort() + " cannot be opened (" + taken.getMessage()
+                            + "): stop the other BFD daemon on this node, or remove bfdProfile",
+                    taken);
+        } finally {
+            closeIfUnused(port);
+        }
+    }
+
+    void tick(long now) {
+        paths.values().forEach(watched -> watched.tick(now));
+    }
+
+    long nextDue() {
+        long due = Long.MAX_VALUE;
+        for (Watched watched : paths.values()) {
+            due = Math.min(due, watched.session.nextDue());
+        }
+        return due;
+    }
+
+    private Stream<Watched> on(Port port) {
+        return paths.values().stream().filter(one -> one.key.port().equals(port));
+    }
+
+    private void closeIfUnused(Port port) {
+        if (on(port).findAny().isEmpty()) {
+            Optional.ofNullable(receivers.remove(port)).ifPresent(unused -> SessionLoop.close(unused.channel()));
+        }
+    }
+
+    private Receiver receiver(Port port) throws IOException {
+        Receiver known = receivers.get(port);
+        if (known != null) {
+            return known;
+        }
+        Receiver opened = open(port);
+        receivers.put(port, opened);
+        opened.channel().register(selector, SelectionKey.OP_READ, (Runnable) () -> receive(port, opened.channel()));
+        return opened;
+    }
+
+    private void receive(Port port, DatagramChannel channel) {
+        try {
+            for (int i = 0;
+                    i < PACKETS_AT_ONCE && channel.receive(buffer.clear()) instanceof InetSocketAddress from;
+                    i++) {
+                Watched watched = paths.get(new Key(port, from.getAddress()));
+                if (watched != null) {
+                    watched.received.increment();
+                    ControlPacket.read(buffer.flip())
+                            .ifPresent(packet -> watched.session.received(packet, System.nanoTime()));
+                }
+            }
+        } catch (IOException _) {
+            // As a packet lost on the way.
+        }
+    }
+
+    /** From the same port in every process, unless that is taken. */
+    private static DatagramChannel openSender(Key key, long seed) throws IOException {
+        for (int tried = 0; ; tried++) {
+            int number = FIRST_SOURCE_PORT + (int) ((seed + tried) % SOURCE_PORTS);
+            try {
+                return open(new Port(
+                                new InetSocketAddress(key.port().address().getAddress(), number),
+                                key.port().device()))
+                        .channel();
+            } catch (BindException taken) {
+                if (tried == PORTS_TRIED) {
+                    throw taken;
+                }
+            }
+        }
+    }
+
+    private static Receiver open(Port port) throws IOException {
+        InetAddress address = port.address().getAddress();
+        DatagramChannel channel = DatagramChannel.open(SocketOptions.family(address));
+        try {
+            SocketOptions options = SocketOptions.prepare(channel, address, port.device());
+            options.minimumTtl(255);
+            channel.bind(port.address()).configureBlocking(false);
+            return new Receiver(channel, options);
+        } catch (IOException failed) {
+            channel.close();
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.metallbj.speaker.bgp.peering;
+
+import dev.metallbj.speaker.bgp.state.Session;
+import dev.metallbj.speaker.bgp.wire.Message;
+import dev.metallbj.speaker.bgp.wire.MessageType;
+import dev.metallbj.speaker.bgp.wire.Notification;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One TCP connection of a session. Never blocks. */
+final class Connection {
+    /** A router that sends a full table must not keep the loop from its timers. */
+    private static final int READS_AT_ONCE = 8;
+
+    private final SocketChannel channel;
+    private final SelectionKey key;
+    private final Session session;
+    private final Consumer<MessageType> onSent;
+    private final ByteBuffer input = ByteBuffer.allocate(Message.LONGEST);
+    private ByteBuffer output = ByteBuffer.allocate(0);
+
+    Connection(SocketChannel channel, Selector selector, Session session, Consumer<MessageType> onSent)
+            throws IOException {
+        this.channel = channel;
+        this.session = session;
+        this.onSent = onSent;
+        this.key = channel.register(selector, SelectionKey.OP_READ, (Runnable) this::read);
+    }
+
+    private void read() {
+        try {
+            int count = 0;
+            for (int i = 0; i < READS_AT_ONCE && (count = channel.read(input.clear())) > 0; i++) {
+                session.received(input.flip(), System.nanoTime());
+            }
+            if (count < 0) {
+                session.disconnected(System.nanoTime());
+            }
+        } catch (IOException _) {
+            session.disconnected(System.nanoTime());
+        }
+    }
+
+    /** Sends what the session has, as far as the socket takes it. */
+    void write(long now) {
+        try {
+            while (flush()) {
+                Optional<Message> next = session.nextMessage(now);
+                if (next.isEmpty()) {
+                    break;
+                }
+                take(next.get());
+            }
+            key.interestOps(SelectionKey.OP_READ | (output.hasRemaining() ? SelectionKey.OP_WRITE : 0));
+        } catch (IOException _) {
+            read(); // the router may have said why
+            session.disconnected(now);
+        }
+    }
+
+    void close(Optional<Notification> notification) {
+        try (channel) {
+            if (flush() && notification.isPresent()) {
+                take(notification.get().message());
+                flush();
+            }
+            // With unread bytes the kernel would reset the connection, and the router might miss the last message.
+            for (int i = 0; i < READS_AT_ONCE; i++) {
+                channel.read(input.clear());
+            }
+        } catch (IOException _) {
+            // It has ended already.
+        }
+    }
+
+    private void take(Message message) {
+        output = message.bytes();
+        onSent.accept(message.type());
+    }
+
+    private boolean flush() throws IOException {
+        if (output.hasRemaining()) {
+            channel.write(output);
+        }
+        return !output.hasRemaining();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.metallbj.speaker.bgp.peering;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.speaker.bgp.socket.Dialler;
+import dev.metallbj.speaker.bgp.socket.ForeignSessions;
+import dev.metallbj.speaker.bgp.socket.RouterPath;
+import dev.metallbj.speaker.bgp.state.Effect;
+import dev.metallbj.speaker.bgp.state.Effect.Kind;
+import dev.metallbj.speaker.bgp.state.Session;
+import dev.metallbj.speaker.bgp.state.SessionState;
+import java.io.IOException;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+
+/** Carries out what the session with one peer wants, and ties it to its BFD session (RFC 5882). */
+final class Peering {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** For the router to confirm BFD's long interval before a restart. */
+    private static final long SLOW_DOWN = Duration.ofSeconds(1).toNanos();
+
+    private static final long BFD_RETRY = Duration.ofSeconds(5).toNanos();
+
+    /** What the peerings of one loop share. */
+    record Shared(Selector selector, Executor loop, BfdPaths bfd, PeerMetrics metrics, PeerListener listener) {}
+
+    final Session session;
+    private final Shared shared;
+    private Optional<Thread> attempt = Optional.empty();
+    private Optional<Connection> connection = Optional.empty();
+    private Optional<RouterPath> path = Optional.empty();
+    private Optional<BfdPaths.Watched> bfd = Optional.empty();
+    private Optional<PeerStatus> shown = Optional.empty();
+    private boolean bfdUp;
+    private int bfdFailures;
+    private long bfdRetryAt = NEVER;
+    private long restartAt = NEVER;
+
+    Peering(Session session, Shared shared) {
+        this.session = session;
+        this.shared = shared;
+    }
+
+    void configure(Peer next, long now) {
+        Peer before = session.peer();
+        if (next.equals(before)) {
+            return;
+        }
+        session.configure(next, now);
+        carryOut();
+        if (!PeerMetrics.areAlike(before.transport(), next.transport())) {
+            shared.metrics().forget(before.transport());
+            path = Optional.empty();
+        }
+        watchPath(now);
+    }
+
+    /**
+     * The speaker stops.
+     *
+     * @param isReplaced whether another one follows on this node
+     */
+    void leave(boolean isReplaced, Duration drain, long now) {
+        if (isReplaced && session.canRestartGracefully()) {
+            bfd.ifPresent(watched -> watched.session.slowDown(Session.RESTART_TIME));
+            restartAt = now + SLOW_DOWN;
+        } else {
+            session.leave(drain, now);
+        }
+    }
+
+    /** Does all that is due; returns whether the session has ended for good. */
+    boolean turn(long now) {
+        followBfd(now);
+        if (restartAt != NEVER
+                && (now >= restartAt
+                        || bfd.map(watched -> watched.session.isSettled()).orElse(true))) {
+            session.restart();
+        }
+        session.tick(now);
+        carryOut();
+        connection.ifPresent(open -> open.write(now));
+        carryOut();
+        if (session.state() != SessionState.IDLE) {
+            show();
+            return false;
+        }
+        bfd.ifPresent(watched -> watched.release(restartAt != NEVER, now));
+        shared.metrics().forget(session.peer().transport());
+        shared.listener().removed(session.peer());
+        return true;
+    }
+
+    long nextDue() {
+        return Math.min(session.nextDue(), Math.min(restartAt, bfdRetryAt));
+    }
+
+    private void show() {
+        PeerStatus status = new PeerStatus(
+                session.peer(),
+                session.state(),
+                bfdUp,
+                session.reason(),
+                session.wantedRoutes(),
+                session.announcedRoutes());
+        if (!shown.equals(Optional.of(status))) {
+            shown = Optional.of(status);
+            shared.metrics().show(status);
+            shared.listener().changed(status);
+        }
+    }
+
+    private void carryOut() {
+        for (Optional<Effect> next = session.nextEffect(); next.isPresent(); next = session.nextEffect()) {
+            Peer peer = session.peer();
+            switch (next.get()) {
+                case Effect.Dial _ ->
+                    attempt = Optional.of(
+                            Thread.ofPlatform().daemon().name("bgp-dial").start(() -> dial(peer.transport())));
+                case Effect.Close close -> {
+                    attempt.ifPresent(Thread::interrupt);
+                    attempt = Optional.empty();
+                    connection.ifPresent(open -> open.close(close.notification()));
+                    connection = Optional.empty();
+                }
+                case Effect.Received received -> shared.metrics().message(peer.transport(), received.type(), false);
+                case Effect.Report report -> shared.listener().report(peer, report);
+            }
+        }
+    }
+
+    /** On the attempt's own thread. */
+    private void dial(Peer.Transport transport) {
+        try {
+            RouterPath found = RouterPath.find(transport);
+            if (ForeignSessions.exist(found, transport.port())) {
+                String why = "another program on this node (Calico, frr-k8s, MetalLB) has a BGP session from "
+                        + found.local().address() + " to " + transport.router()
+                        + ", which a second one would end: the router is dialled when that one is gone; to have both, use another sourceAddress";
+                tell(now -> session.dialFailed(Kind.EXISTS, why, now), () -> {});
+                return;
+            }
+            tell(
+                    now -> {
+                        path = Optional.of(found);
+                        watchPath(now);
+                    },
+                    () -> {});
+            SocketChannel channel = Dialler.dial(found, transport);
+            tell(now -> connected(channel, found, now), () -> SessionLoop.close(channel));
+        } catch (IOException | RuntimeException failed) {
+            String why = requireNonNullElse(failed.getMessage(), failed.toString());
+            tell(now -> session.dialFailed(Kind.REFUSED, why, now), () -> {});
+        }
+    }
+
+    /** Brings news of the calling attempt to the loop. */
+    private void tell(LongConsumer news, Runnable ifAbandoned) {
+        Optional<Thread> caller = Optional.of(Thread.currentThread());
+        shared.loop().execute(() -> {
+            if (attempt.equals(caller)) {
+                news.accept(System.nanoTime());
+            } else {
+                ifAbandoned.run();
+            }
+        });
+    }
+
+    private void connected(SocketChannel channel, RouterPath found, long now) {
+        Peer.Transport transport = session.peer().transport();
+        try {
+            connection = Optional.of(new Connection(
+                    channel,
+                    shared.selector(),
+                    session,
+                    type -> shared.metrics().message(transport, type, true)));
+            session.connected(found.local(), now);
+        } catch (IOException closed) {
+            session.dialFailed(Kind.REFUSED, closed.toString(), now);
+        }
+    }
+
+    /** Has BFD follow the present path and profile. BGP never waits for it, so that a router without BFD gets routes too. */
+    private void watchPath(long now) {
+        Peer peer = session.peer();
+        Optional<BfdPaths.Watched> before = bfd;
+        bfd = Optional.empty();
+        try {
+            if (path.isPresent() && peer.bfd().isPresent()) {
+                bfd = Optional.of(
+                        shared.bfd().acquire(path.get(), peer, peer.bfd().get(), now));
+            }
+            bfdRetryAt = NEVER;
+        } catch (IOException failed) {
+            if (bfdRetryAt == NEVER) {
+                shared.listener()
+                        .report(peer, new Effect.Report(Kind.WARNING, "BFD does not run: " + failed.getMessage()));
+            }
+            bfdRetryAt = now + BFD_RETRY;
+        }
+        before.ifPresent(watched -> watched.release(false, now));
+        bfdFailures = bfdFailures();
+    }
+
+    private int bfdFailures() {
+        return bfd.isPresent() ? bfd.get().session.failures() : 0;
+    }
+
+    private void followBfd(long now) {
+        if (now >= bfdRetryAt) {
+            watchPath(now);
+        }
+        if (bfdFailures != bfdFailures()) {
+            bfdFailures = bfdFailures();
+            session.pathDown(now);
+        }
+        if (bfdUp != (bfd.isPresent() && bfd.get().session.isUp())) {
+            bfdUp = !bfdUp;
+            shared.metrics()
+                    .bfd(
+                            bfdUp ? PeerMetrics.Count.BFD_UPS : PeerMetrics.Count.BFD_DOWNS,
+                            session.peer().transport())
+                    .increment();
+            if (bfdUp) {
+                session.dialSoon(now);
+            }
+        }
+    }
+}

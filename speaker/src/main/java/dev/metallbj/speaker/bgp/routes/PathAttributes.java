@@ -1,0 +1,40 @@
+package dev.metallbj.speaker.bgp.routes;
+
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.CommunityValue;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What advertisements say about a route.
+ *
+ * @param localPref sent to iBGP peers only
+ * @param communities in their order, each once
+ */
+public record PathAttributes(long localPref, List<CommunityValue> communities) {
+    /** What routers assume themselves, so that a lower value means "worse". */
+    public static final long DEFAULT_LOCAL_PREF = 100;
+
+    public PathAttributes {
+        communities = communities.stream().distinct().sorted().toList();
+    }
+
+    static PathAttributes of(Advertisement advertisement) {
+        return new PathAttributes(
+                advertisement.localPref() == 0 ? DEFAULT_LOCAL_PREF : advertisement.localPref(),
+                advertisement.communities());
+    }
+
+    /** The same route as a last resort (RFC 8326 section 4). */
+    public PathAttributes depreferred() {
+        return new PathAttributes(0, with(List.of(CommunityValue.GRACEFUL_SHUTDOWN)));
+    }
+
+    PathAttributes merge(PathAttributes other) {
+        return new PathAttributes(Math.max(localPref, other.localPref), with(other.communities));
+    }
+
+    private List<CommunityValue> with(List<CommunityValue> more) {
+        return Stream.concat(communities.stream(), more.stream()).toList();
+    }
+}

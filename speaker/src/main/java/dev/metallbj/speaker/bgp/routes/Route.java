@@ -1,0 +1,38 @@
+package dev.metallbj.speaker.bgp.routes;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.Peer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What each peer is told about one prefix.
+ *
+ * @param byPeer by the name of the BGPPeer; one that is missing does not get the prefix
+ * @param clashing the advertisements behind it, if they give one peer different local preferences; else none
+ */
+public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
+    public Route {
+        byPeer = Map.copyOf(byPeer);
+        clashing = List.copyOf(clashing);
+    }
+
+    /** Communities are united, and the highest local preference wins. */
+    static Route of(IpFamily family, List<Advertisement> advertisements, List<Peer> peers) {
+        Map<String, PathAttributes> byPeer = new HashMap<>();
+        boolean clash = false;
+        for (Advertisement advertisement : advertisements) {
+            PathAttributes own = PathAttributes.of(advertisement);
+            for (Peer peer : peers) {
+                if (advertisement.isFor(peer.name()) && peer.carries(family)) {
+                    clash |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();
+                    byPeer.merge(peer.name(), own, PathAttributes::merge);
+                }
+            }
+        }
+        return new Route(
+                byPeer, clash ? advertisements.stream().map(Advertisement::name).toList() : List.of());
+    }
+}

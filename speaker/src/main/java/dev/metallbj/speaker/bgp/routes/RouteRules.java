@@ -1,0 +1,85 @@
+package dev.metallbj.speaker.bgp.routes;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.BgpConfig;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.Placement;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether this node announces a Service. There is no election: every node that can serve an address announces it.
+ *
+ * @param pools the configuration that has them
+ * @param node this one
+ */
+public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean ignoreExcludeLabel) {
+    /**
+     * The first reason against it, or what to announce.
+     *
+     * @param before what is announced of it now: that outlives its pool, because the controller leaves the Service its addresses while a pool is replaced
+     */
+    public RouteDecision decide(ServiceView service, Optional<Announce> before) {
+        Optional<String> pool = Placement.of(pools, service.ips()).map(Placement::pool);
+        if (pool.isPresent()) {
+            return decide(service, pool.get(), one -> one.pools().contains(pool.get()));
+        }
+        if (before.isEmpty() || !before.get().ips().equals(service.ips())) {
+            return new Withhold("ipNotAllowed");
+        }
+        List<String> kept =
+                before.get().advertisements().stream().map(Advertisement::name).toList();
+        return decide(service, before.get().pool(), one -> kept.contains(one.name()));
+    }
+
+    private RouteDecision decide(ServiceView service, String pool, Predicate<Advertisement> isOfPool) {
+        List<Advertisement> matching = new ArrayList<>(config.advertisements());
+        matching.removeIf(isOfPool.negate());
+        if (matching.isEmpty()) {
+            return new Withhold("notOwner");
+        }
+        matching.removeIf(one -> !LabelSelector.anyOrNone(one.serviceSelectors(), service.labels()));
+        if (matching.isEmpty()) {
+            return new Withhold("noMatchingAdvertisement");
+        }
+        if (node.networkUnavailable()) {
+            return new Withhold("nodeNetworkUnavailable");
+        }
+        if (!ignoreExcludeLabel && node.isExcludedByLabel()) {
+            return new Withhold("nodeLabeledExcludeBalancers");
+        }
+        if (!service.canServeFrom(node.name())) {
+            return new Withhold("noLocalEndpoints");
+        }
+        if (!service.endpoints().anyServing()) {
+            return new Withhold("noEndpoints");
+        }
+        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching));
+    }
+
+    private List<String> peers(List<IpAddress> ips, List<Advertisement> advertisements) {
+        List<String> names = new ArrayList<>();
+        for (Peer peer : config.peers()) {
+            boolean carried = false;
+            for (IpAddress ip : ips) {
+                carried |= peer.carries(ip.family());
+            }
+            for (Advertisement advertisement : advertisements) {
+                if (carried && advertisement.isFor(peer.name())) {
+                    names.add(peer.name());
+                    break;
+                }
+            }
+        }
+        return List.copyOf(names);
+    }
+}

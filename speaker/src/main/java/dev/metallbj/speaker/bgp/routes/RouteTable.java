@@ -1,0 +1,115 @@
+package dev.metallbj.speaker.bgp.routes;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.config.bgp.BgpConfig;
+import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * The routes that follow from the announced Services. Several may be behind one prefix, by a shared address or an aggregate: it stays until the last is
+ * gone. A change of one Service costs the same however many there are.
+ */
+public final class RouteTable {
+    private record Origin(IpFamily family, Set<String> advertisements) {}
+
+    private final Map<String, Announce> services = new HashMap<>();
+
+    /** How many addresses each advertisement, by name, has put behind a prefix. The inner maps are immutable, which makes them small. */
+    private final Map<Cidr, Map<String, Integer>> uses = new HashMap<>();
+
+    /** Thousands of prefixes share a few routes. */
+    private final Map<Origin, Route> routes = new HashMap<>();
+
+    private Set<Cidr> changed = new HashSet<>();
+    private BgpConfig config = BgpConfig.EMPTY;
+
+    /** Every prefix counts as changed. All Services have to be {@link #put} anew before the changes are taken. */
+    public void configure(BgpConfig next) {
+        config = next;
+        routes.clear();
+        changed.addAll(uses.keySet());
+    }
+
+    /** namespace/name of each announced Service; a view. */
+    public Set<String> services() {
+        return Collections.unmodifiableSet(services.keySet());
+    }
+
+    public Optional<Announce> get(String service) {
+        return Optional.ofNullable(services.get(service));
+    }
+
+    public void put(String service, RouteDecision decision) {
+        if (decision.equals(services.get(service))) {
+            return;
+        }
+        Announce before = services.remove(service);
+        if (before != null) {
+            count(before, -1);
+        }
+        if (decision instanceof Announce now) {
+            services.put(service, now);
+            count(now, 1);
+        }
+    }
+
+    /** The prefixes that may have changed since the last call; one that is gone has a route for no peer. */
+    public Map<Cidr, Route> takeChanges() {
+        Map<Cidr, Route> changes = HashMap.newHashMap(changed.size());
+        changed.forEach(prefix -> changes.put(prefix, route(prefix)));
+        changed = new HashSet<>();
+        return changes;
+    }
+
+    /** The names of advertisements that disagree about the local preference of one of these routes. */
+    public Set<String> clashing(Announce announce) {
+        Set<String> names = new TreeSet<>();
+        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).clashing()));
+        return names;
+    }
+
+    private void count(Announce announce, int step) {
+        forEachPrefix(announce, (prefix, advertisement) -> {
+            Map<String, Integer> counts = new HashMap<>(uses.getOrDefault(prefix, Map.of()));
+            counts.merge(advertisement, step, Integer::sum);
+            counts.remove(advertisement, 0);
+            if (counts.isEmpty()) {
+                uses.remove(prefix);
+            } else {
+                uses.put(prefix, Map.copyOf(counts));
+            }
+            changed.add(prefix);
+        });
+    }
+
+    private static void forEachPrefix(Announce announce, BiConsumer<Cidr, String> reader) {
+        for (IpAddress ip : announce.ips()) {
+            for (Advertisement advertisement : announce.advertisements()) {
+                reader.accept(Cidr.containing(ip, advertisement.prefixLength(ip.family())), advertisement.name());
+            }
+        }
+    }
+
+    private Route route(Cidr prefix) {
+        Origin origin = new Origin(
+                prefix.base().family(), uses.getOrDefault(prefix, Map.of()).keySet());
+        return routes.computeIfAbsent(
+                origin,
+                _ -> Route.of(
+                        origin.family(),
+                        config.advertisements().stream()
+                                .filter(one -> origin.advertisements().contains(one.name()))
+                                .toList(),
+                        config.peers()));
+    }
+}

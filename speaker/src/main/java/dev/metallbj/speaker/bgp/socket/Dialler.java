@@ -1,0 +1,78 @@
+package dev.metallbj.speaker.bgp.socket;
+
+import dev.metallbj.config.bgp.Peer;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
+
+/** Opens the TCP connection to a router, and finds out why that fails. Blocks; an interrupt ends it. */
+public final class Dialler {
+    /** Three SYNs. */
+    private static final int CONNECT_MILLIS = 3_500;
+
+    private static final int PROBE_MILLIS = 1_500;
+
+    private Dialler() {}
+
+    /**
+     * A connected channel that does not block.
+     *
+     * @throws IOException with what to change
+     */
+    public static SocketChannel dial(RouterPath path, Peer.Transport transport) throws IOException {
+        try {
+            return connect(path, transport.port(), transport.password(), CONNECT_MILLIS);
+        } catch (SocketTimeoutException silence) {
+            throw new IOException(explainSilence(path, transport), silence);
+        } catch (SocketException failed) {
+            throw new IOException(explain(failed, path, transport), failed);
+        }
+    }
+
+    /** With a password every unsigned answer is dropped, a refusal too. One attempt without it tells the cases apart. */
+    private static String explainSilence(RouterPath path, Peer.Transport transport) throws IOException {
+        String otherwise =
+                "; otherwise check peerAddress, firewalls, and the TTL (multihop, ttl-security) on the router";
+        if (transport.password().isEmpty()) {
+            return "no answer from " + transport
+                    + ": if the router has a password for this node, set password or passwordSecret" + otherwise;
+        }
+        try {
+            connect(path, transport.port(), "", PROBE_MILLIS).close();
+            return "a password is set here, but the router has none for "
+                    + path.local().address() + ": set it on both sides or on neither";
+        } catch (SocketTimeoutException _) {
+            return "no answer from " + transport + ": the password probably differs from the router's" + otherwise;
+        } catch (SocketException failed) {
+            return explain(failed, path, transport);
+        }
+    }
+
+    private static String explain(SocketException failed, RouterPath path, Peer.Transport transport) {
+        return failed instanceof ConnectException
+                ? "the port " + transport + " is closed: check peerPort, that BGP runs on the router, and that "
+                        + path.local().address() + " is one of its neighbours"
+                : "cannot reach " + transport + " (" + failed.getMessage() + "): check peerAddress and the link";
+    }
+
+    private static SocketChannel connect(RouterPath path, int port, String password, int millis) throws IOException {
+        SocketChannel channel = SocketChannel.open(SocketOptions.family(path.router()));
+        try {
+            SocketOptions options = SocketOptions.prepare(channel, path.router(), path.device());
+            if (!password.isEmpty()) {
+                options.password(path.router(), password);
+            }
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true).bind(new InetSocketAddress(path.source(), 0));
+            channel.socket().connect(new InetSocketAddress(path.router(), port), millis);
+            channel.configureBlocking(false);
+            return channel;
+        } catch (IOException | RuntimeException failed) {
+            channel.close();
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.metallbj.speaker.bgp.socket;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.speaker.bgp.state.LocalEnd;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.channels.DatagramChannel;
+import java.util.List;
+
+/**
+ * The way from this node to a router, as the kernel would take it now.
+ *
+ * @param device the interface or VRF that sockets are bound to; empty = none
+ */
+public record RouterPath(InetAddress source, InetAddress router, String device, LocalEnd local) {
+    /**
+     * Blocks, on an unnumbered link for seconds.
+     *
+     * @throws IOException with what to change
+     */
+    public static RouterPath find(Peer.Transport transport) throws IOException {
+        InetAddress router = transport.address().isPresent()
+                ? InetAddress.getByAddress(transport.address().get().toBytes())
+                : RouterDiscovery.find(transport.link());
+        String device = transport.link().isEmpty() ? transport.vrf() : transport.link();
+        InetAddress source = source(transport, router, device);
+        NetworkInterface link = transport.link().isEmpty()
+                ? NetworkInterface.getByInetAddress(source)
+                : NetworkInterface.getByName(transport.link());
+        List<InterfaceAddress> addresses = link == null ? List.of() : link.getInterfaceAddresses();
+        List<IpAddress> others = addresses.stream()
+                .map(InterfaceAddress::getAddress)
+                .filter(one -> !one.isLoopbackAddress())
+                .map(RouterPath::ip)
+                .sorted()
+                .toList();
+        return new RouterPath(
+                source,
+                router,
+                device,
+                new LocalEnd(ip(source), others, addresses.stream().anyMatch(one -> isIn(one, ip(router)))));
+    }
+
+    /** Connecting a datagram socket asks the routing table, and sends nothing. */
+    private static InetAddress source(Peer.Transport transport, InetAddress router, String device) throws IOException {
+        try (DatagramChannel probe = DatagramChannel.open(SocketOptions.family(router))) {
+            SocketOptions.prepare(probe, router, device);
+            if (transport.source().isPresent()) {
+                bind(probe, transport.source().get(), router);
+            }
+            probe.connect(new InetSocketAddress(router, transport.port()));
+            return ((InetSocketAddress) probe.getLocalAddress()).getAddress();
+        } catch (SocketException | UnsupportedOperationException failed) {
+            throw new IOException(
+                    "this node has no route to " + ip(router) + " (" + failed.getMessage()
+                            + "): check peerAddress and the link",
+                    failed);
+        }
+    }
+
+    private static void bind(DatagramChannel probe, IpAddress source, InetAddress router) throws IOException {
+        if (source.family() != ip(router).family()) {
+            throw new IOException("sourceAddress " + source + " is not of the router's family: give an "
+                    + ip(router).family() + " address, or none");
+        }
+        try {
+            probe.bind(new InetSocketAddress(InetAddress.getByAddress(source.toBytes()), 0));
+        } catch (SocketException absent) {
+            throw new IOException(
+                    "sourceAddress " + source
+                            + " is not an address of this node: correct it, or select its node with nodeSelectors",
+                    absent);
+        }
+    }
+
+    private static boolean isIn(InterfaceAddress network, IpAddress router) {
+        IpAddress own = ip(network.getAddress());
+        int length = network.getNetworkPrefixLength();
+        return own.family() == router.family() && Cidr.containing(own, length).equals(Cidr.containing(router, length));
+    }
+
+    static IpAddress ip(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        return IpAddress.ofBytes(bytes, 0, bytes.length);
+    }
+}

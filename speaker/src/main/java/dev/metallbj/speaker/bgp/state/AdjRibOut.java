@@ -1,0 +1,144 @@
+package dev.metallbj.speaker.bgp.state;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.speaker.bgp.routes.PathAttributes;
+import dev.metallbj.speaker.bgp.wire.Message;
+import dev.metallbj.speaker.bgp.wire.UpdateWriter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The routes meant for one peer, and which of them it has yet to hear of (RFC 4271 section 3.2). Messages are made when the connection takes them, so that
+ * a slow router gets the newest state and no backlog grows.
+ */
+final class AdjRibOut {
+    private final Map<IpFamily, Map<Cidr, PathAttributes>> routes = new EnumMap<>(IpFamily.class);
+    private final Queue<Message> unsent = new ArrayDeque<>();
+    private final Consumer<String> warnings;
+    private Set<Cidr> pending = new HashSet<>();
+    private Optional<Agreement> agreement = Optional.empty();
+    private boolean depreferred;
+
+    AdjRibOut(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    void put(Cidr prefix, Optional<PathAttributes> attributes) {
+        Map<Cidr, PathAttributes> ofFamily = routes(prefix.base().family());
+        PathAttributes before =
+                attributes.isPresent() ? ofFamily.put(prefix, attributes.get()) : ofFamily.remove(prefix);
+        if (agreement.isPresent() && !Optional.ofNullable(before).equals(attributes)) {
+            pending.add(prefix);
+        }
+    }
+
+    void deprefer(boolean wanted) {
+        if (wanted != depreferred) {
+            depreferred = wanted;
+            refreshAll();
+        }
+    }
+
+    void withdrawAll() {
+        refreshAll();
+        routes.clear();
+    }
+
+    void refresh(IpFamily family) {
+        if (agreement.isPresent()) {
+            pending.addAll(routes(family).keySet());
+        }
+    }
+
+    /** The session is established: everything is sent, and then End-of-RIB. */
+    void begin(Agreement agreed) {
+        agreement = Optional.of(agreed);
+        refreshAll();
+        encode(agreed);
+        agreed.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
+    }
+
+    void end() {
+        agreement = Optional.empty();
+        pending = new HashSet<>();
+        unsent.clear();
+    }
+
+    Optional<Message> next() {
+        if (unsent.isEmpty() && !pending.isEmpty()) {
+            agreement.ifPresent(this::encode);
+        }
+        return Optional.ofNullable(unsent.poll());
+    }
+
+    int wanted() {
+        return routes(IpFamily.IPV4).size() + routes(IpFamily.IPV6).size();
+    }
+
+    int announced() {
+        int count = 0;
+        for (IpFamily family : agreement.orElse(Agreement.NONE).writers().keySet()) {
+            count += routes(family).size();
+        }
+        return count;
+    }
+
+    private Map<Cidr, PathAttributes> routes(IpFamily family) {
+        return routes.computeIfAbsent(family, _ -> new HashMap<>());
+    }
+
+    private void refreshAll() {
+        refresh(IpFamily.IPV4);
+        refresh(IpFamily.IPV6);
+    }
+
+    private void encode(Agreement agreed) {
+        for (IpFamily family : IpFamily.values()) {
+            UpdateWriter writer = agreed.writers().get(family);
+            if (writer != null) {
+                encode(writer);
+            } else if (!routes(family).isEmpty()) {
+                warnings.accept(family + " routes are not sent: "
+                        + (agreed.families().contains(family)
+                                ? "give the interface towards the router an " + family + " address, as their next hop"
+                                : "activate " + family + " unicast for this neighbour on the router"));
+            }
+        }
+        pending = new HashSet<>();
+    }
+
+    private void encode(UpdateWriter writer) {
+        Map<Cidr, PathAttributes> ofFamily = routes(writer.family());
+        Map<PathAttributes, List<Cidr>> groups = new HashMap<>();
+        List<Cidr> gone = new ArrayList<>();
+        for (Cidr prefix : pending) {
+            PathAttributes attributes = ofFamily.get(prefix);
+            if (attributes != null) {
+                groups.computeIfAbsent(attributes, _ -> new ArrayList<>()).add(prefix);
+            } else if (prefix.base().family() == writer.family()) {
+                gone.add(prefix);
+            }
+        }
+        groups.forEach((attributes, prefixes) -> {
+            PathAttributes sent = depreferred ? attributes.depreferred() : attributes;
+            if (!unsent.addAll(writer.announce(prefixes, sent.localPref(), sent.communities()))) {
+                warnings.accept(
+                        "routes with " + sent.communities().size()
+                                + " communities are not sent, because they do not fit into a message: remove some from the BGPAdvertisements");
+                gone.addAll(prefixes);
+            }
+        });
+        // Last, so that an address is never without a route while its aggregate changes.
+        unsent.addAll(writer.withdraw(gone));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.metallbj.speaker.bgp.state;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.speaker.bgp.wire.UpdateWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What follows from both OPENs.
+ *
+ * @param hold zero = no keepalives and no time-out
+ * @param families that both sides offer
+ * @param writers for those of them that this node has a next hop for
+ */
+record Agreement(Duration hold, List<IpFamily> families, Map<IpFamily, UpdateWriter> writers, boolean gracefulRestart) {
+    static final Agreement NONE = new Agreement(Duration.ZERO, List.of(), Map.of(), false);
+}

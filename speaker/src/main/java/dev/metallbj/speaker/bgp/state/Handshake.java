@@ -1,0 +1,140 @@
+package dev.metallbj.speaker.bgp.state;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.config.bgp.Peer.RemoteAsn;
+import dev.metallbj.speaker.bgp.wire.BadMessageException;
+import dev.metallbj.speaker.bgp.wire.Capability;
+import dev.metallbj.speaker.bgp.wire.ErrorCode;
+import dev.metallbj.speaker.bgp.wire.Notification;
+import dev.metallbj.speaker.bgp.wire.Open;
+import dev.metallbj.speaker.bgp.wire.UpdateWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What this side offers on one connection, and what follows from the router's answer (RFC 4271 section 6.2). */
+record Handshake(Peer peer, LocalEnd local, Open ours) {
+    /**
+     * Makes our OPEN.
+     *
+     * @param nodeIdentifier for a connection without any IPv4 address
+     */
+    static Handshake of(Peer peer, LocalEnd local, int nodeIdentifier, List<Capability> capabilities) {
+        int identifier = peer.routerId()
+                .filter(id -> id.isV4() && id.v4Bits() != 0)
+                .or(local::v4)
+                .map(IpAddress::v4Bits)
+                .orElse(nodeIdentifier);
+        return new Handshake(
+                peer,
+                local,
+                new Open(peer.localAsn(), (int) peer.timers().hold().toSeconds(), identifier, capabilities));
+    }
+
+    static List<Capability> capabilities(Peer peer, LocalEnd local, boolean restarted) {
+        List<Capability> all = new ArrayList<>();
+        // Always both: BIRD 2.0.12 hangs when a family is missing after a graceful restart.
+        for (IpFamily family : IpFamily.values()) {
+            all.add(new Capability.Multiprotocol(Optional.of(family)));
+        }
+        all.add(new Capability.FourOctetAsn(peer.localAsn()));
+        all.add(new Capability.RouteRefresh());
+        if (!local.address().isV4() && peer.carries(IpFamily.IPV4)) {
+            all.add(new Capability.ExtendedNextHop());
+        }
+        if (peer.gracefulRestart()) {
+            all.add(new Capability.GracefulRestart(restarted, (int) Session.RESTART_TIME.toSeconds()));
+        }
+        return all;
+    }
+
+    Agreement accept(Open theirs) throws BadMessageException {
+        boolean internal = theirs.asn() == ours.asn();
+        checkAsn(theirs.asn(), internal);
+        if (theirs.identifier() == 0 || internal && theirs.identifier() == ours.identifier()) {
+            throw new BadMessageException(
+                    Notification.of(ErrorCode.BAD_IDENTIFIER),
+                    "the router's ID is " + IpAddress.ofV4(theirs.identifier())
+                            + ": it must be neither zero nor this node's routerID");
+        }
+        if (theirs.holdSeconds() == 1 || theirs.holdSeconds() == 2) {
+            throw new BadMessageException(
+                    Notification.of(ErrorCode.BAD_HOLD_TIME),
+                    "the router offers a hold time of " + theirs.holdSeconds() + " s: set it to 3 s or more there");
+        }
+        Predicate<Class<? extends Capability>> both = kind -> ours.has(kind) && theirs.has(kind);
+        List<IpFamily> families = Arrays.stream(IpFamily.values())
+                .filter(one -> ours.offers(one) && theirs.offers(one))
+                .toList();
+        Map<IpFamily, UpdateWriter> writers = new EnumMap<>(IpFamily.class);
+        for (IpFamily family : families) {
+            List<IpAddress> nextHop = local.nextHop(family, both.test(Capability.ExtendedNextHop.class));
+            if (!nextHop.isEmpty()) {
+                writers.put(
+                        family,
+                        new UpdateWriter(
+                                family, ours.asn(), internal, both.test(Capability.FourOctetAsn.class), nextHop));
+            }
+        }
+        return new Agreement(
+                Duration.ofSeconds(Math.min(ours.holdSeconds(), theirs.holdSeconds())),
+                families,
+                writers,
+                both.test(Capability.GracefulRestart.class));
+    }
+
+    private void checkAsn(long asn, boolean internal) throws BadMessageException {
+        String setting = switch (peer.remoteAsn()) {
+            case RemoteAsn.Exactly(long expected) -> asn == expected ? "" : "peerASN is " + expected;
+            case RemoteAsn.Dynamic.INTERNAL -> internal ? "" : "dynamicASN is internal and our ASN is " + ours.asn();
+            case RemoteAsn.Dynamic.EXTERNAL ->
+                !internal && asn != 0 ? "" : "dynamicASN is external and our ASN is " + ours.asn();
+        };
+        if (!setting.isEmpty()) {
+            throw new BadMessageException(
+                    Notification.of(ErrorCode.BAD_ASN),
+                    setting + ", but the router says that its ASN is " + asn + ": change one of them");
+        }
+    }
+
+    /** What a NOTIFICATION of the router means, and what to change. */
+    String explain(Notification notification, int routes) {
+        String meaning = switch (notification.error()) {
+            case BAD_ASN ->
+                "the router expects another ASN than " + ours.asn()
+                        + " from this node: change myASN (or localASN), or the neighbour's ASN on the router";
+            case BAD_IDENTIFIER ->
+                "the router refuses the router ID " + IpAddress.ofV4(ours.identifier())
+                        + ": give each node a routerID of its own, or leave it out";
+            case BAD_HOLD_TIME -> "the router refuses a hold time of " + ours.holdSeconds() + " s: raise holdTime";
+            case UNSUPPORTED_PARAMETER ->
+                "the router knows no capabilities; the next attempt is without them, for IPv4 only";
+            case UNSUPPORTED_CAPABILITY ->
+                "the router misses a capability: activate IPv4 or IPv6 unicast for this neighbour there";
+            case HOLD_TIMER_EXPIRED ->
+                "the router heard nothing from this node within the hold time: check the link, or raise holdTime";
+            case PREFIX_LIMIT ->
+                "the router takes fewer prefixes than the " + routes
+                        + " that this node sends: raise its limit, or aggregate with aggregationLength";
+            case SHUTDOWN -> "the session was shut down on the router";
+            case DECONFIGURED ->
+                "the router is stopping, or " + local.address() + " is no longer one of its neighbours";
+            case RESET, CONFIGURATION_CHANGED -> "the router has reset the session";
+            case REJECTED, COLLISION ->
+                "the router rejects a session from " + local.address()
+                        + ": add it as a neighbour; if another program on this node, such as the network plugin, has one already, use another sourceAddress";
+            case BFD_DOWN ->
+                "the router's BFD found the path dead: check the link, or raise the intervals of the BFDProfile";
+            default -> "the router has ended the session: its log says why";
+        };
+        String text = notification.text();
+        return meaning + " (NOTIFICATION " + notification + (text.isEmpty() ? "" : ", \"" + text + "\"") + ")";
+    }
+}

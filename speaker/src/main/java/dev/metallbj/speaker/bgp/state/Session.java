@@ -1,0 +1,432 @@
+package dev.metallbj.speaker.bgp.state;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.speaker.bgp.routes.PathAttributes;
+import dev.metallbj.speaker.bgp.state.Effect.Kind;
+import dev.metallbj.speaker.bgp.wire.BadMessageException;
+import dev.metallbj.speaker.bgp.wire.ErrorCode;
+import dev.metallbj.speaker.bgp.wire.Message;
+import dev.metallbj.speaker.bgp.wire.MessageReader;
+import dev.metallbj.speaker.bgp.wire.MessageType;
+import dev.metallbj.speaker.bgp.wire.Notification;
+import dev.metallbj.speaker.bgp.wire.Open;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+
+/**
+ * The session with one peer, over all its connections. After any call the owner takes {@link #nextEffect} until there is none, and {@link #nextMessage}
+ * whenever the connection has room. Nothing that a router sends makes it throw.
+ */
+public final class Session {
+    /** How long a router keeps our routes during a graceful restart. Within 100m of CPU a speaker with 10,000 Services needs most of it. */
+    public static final Duration RESTART_TIME = Duration.ofSeconds(90);
+
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+    private static final Duration OPEN_TIME = Duration.ofSeconds(10);
+
+    /** A session that has lasted so long was sound, and the next attempt comes soon. */
+    private static final long STABLE = 60 * SECOND;
+
+    /** RFC 9687 section 6. */
+    private static final long SEND_HOLD = 480 * SECOND;
+
+    /** From the last withdrawal to the NOTIFICATION. */
+    private static final long WITHDRAWAL = SECOND / 5;
+
+    /** More than a router sends that only reflects the other nodes' routes. */
+    private static final int MANY_UPDATES = 100_000;
+
+    private final int nodeIdentifier;
+    private final DoubleSupplier random;
+    private final Queue<Effect> effects = new ArrayDeque<>();
+    private final Queue<Message> urgent = new ArrayDeque<>();
+    private final Set<String> warned = new HashSet<>();
+    private final AdjRibOut rib = new AdjRibOut(this::warn);
+
+    private Peer peer;
+    private SessionState state = SessionState.ACTIVE;
+    private MessageReader reader = new MessageReader();
+    private Optional<Handshake> handshake = Optional.empty();
+    private Agreement agreement = Agreement.NONE;
+    private String reason = "";
+    private boolean reasonIsFromRouter;
+    private boolean restarted = true;
+    private boolean withoutCapabilities;
+    private int failures;
+    private int updatesReceived;
+    private long establishedAt;
+    private long sentAt;
+    private long dialAt;
+    private long holdUntil = NEVER;
+    private long keepaliveAt = NEVER;
+    private long leaveAt = NEVER;
+
+    /**
+     * One that dials at its first {@link #tick}.
+     *
+     * @param nodeIdentifier the BGP identifier where neither the peer nor the interface gives one
+     * @param random from 0 to 1, for jitter
+     */
+    public Session(Peer peer, int nodeIdentifier, DoubleSupplier random, long now) {
+        this.peer = peer;
+        this.nodeIdentifier = nodeIdentifier;
+        this.random = random;
+        this.dialAt = now;
+    }
+
+    public Peer peer() {
+        return peer;
+    }
+
+    public SessionState state() {
+        return state;
+    }
+
+    /** Why it is not established, and what to change; empty when it is, and before the first attempt has ended. */
+    public String reason() {
+        return reason;
+    }
+
+    /** How many prefixes are meant for the peer. */
+    public int wantedRoutes() {
+        return rib.wanted();
+    }
+
+    /** How many of them the session carries now. */
+    public int announcedRoutes() {
+        return rib.announced();
+    }
+
+    /** Whether the router keeps our routes when the connection ends without a word. */
+    public boolean canRestartGracefully() {
+        return state == SessionState.ESTABLISHED && agreement.gracefulRestart();
+    }
+
+    public Optional<Effect> nextEffect() {
+        return Optional.ofNullable(effects.poll());
+    }
+
+    /** What to send next; keepalives overtake routes. */
+    public Optional<Message> nextMessage(long now) {
+        sentAt = now;
+        return urgent.isEmpty() ? rib.next() : Optional.of(urgent.remove());
+    }
+
+    /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} = never. */
+    public long nextDue() {
+        return Math.min(Math.min(dialAt, leaveAt), Math.min(holdUntil, keepaliveAt));
+    }
+
+    /** Announces the prefix, or without attributes withdraws it. */
+    public void route(Cidr prefix, Optional<PathAttributes> attributes) {
+        rib.put(prefix, attributes);
+    }
+
+    /** Whether the router is asked to use other nodes first. */
+    public void deprefer(boolean wanted) {
+        rib.deprefer(wanted);
+    }
+
+    /** The BGPPeer was edited. An established session goes on unless TCP or the OPEN are concerned. */
+    public void configure(Peer next, long now) {
+        Peer before = peer;
+        peer = next;
+        if (state == SessionState.IDLE
+                || next.equals(before)
+                || state == SessionState.ESTABLISHED && opening(before).equals(opening(next))) {
+            return;
+        }
+        boolean keepsRoutes = canRestartGracefully()
+                && next.gracefulRestart()
+                && identity(before).equals(identity(next));
+        end(
+                keepsRoutes ? Optional.empty() : Optional.of(Notification.of(ErrorCode.CONFIGURATION_CHANGED)),
+                "the BGPPeer or its password has changed");
+        withoutCapabilities = false;
+        failures = 0;
+        state = SessionState.ACTIVE;
+        dialAt = now;
+    }
+
+    /** By which the router knows a session again. */
+    private static List<Object> identity(Peer peer) {
+        return List.of(
+                peer.transport().toString(),
+                peer.transport().source(),
+                peer.transport().vrf(),
+                peer.localAsn());
+    }
+
+    private static List<Object> opening(Peer peer) {
+        return List.of(
+                peer.transport(),
+                peer.localAsn(),
+                peer.remoteAsn(),
+                peer.timers().hold(),
+                peer.routerId(),
+                peer.gracefulRestart(),
+                peer.dualStack());
+    }
+
+    /** The way to the router may be open again: a pause between attempts ends. */
+    public void dialSoon(long now) {
+        if (state == SessionState.ACTIVE) {
+            dialAt = now;
+        }
+    }
+
+    /** An {@link Effect.Dial} has succeeded. */
+    public void connected(LocalEnd local, long now) {
+        Handshake offer = Handshake.of(
+                peer,
+                local,
+                nodeIdentifier,
+                withoutCapabilities ? List.of() : Handshake.capabilities(peer, local, restarted));
+        withoutCapabilities = false;
+        handshake = Optional.of(offer);
+        reader = new MessageReader();
+        urgent.add(offer.ours().message());
+        holdUntil = now + OPEN_TIME.toNanos();
+        state = SessionState.OPEN_SENT;
+    }
+
+    /**
+     * An {@link Effect.Dial} has failed.
+     *
+     * @param kind {@link Kind#REFUSED} or {@link Kind#EXISTS}
+     */
+    public void dialFailed(Kind kind, String why, long now) {
+        fail(kind, Optional.empty(), why, now);
+    }
+
+    /** The connection was closed by the other side, or broke. */
+    public void disconnected(long now) {
+        if (state == SessionState.ESTABLISHED) {
+            fail(Kind.DOWN, Optional.empty(), "the router has closed the connection", now);
+        } else if (state.isConnected() && reasonIsFromRouter) {
+            // For a while after an error, routers hang up without a word.
+            failByRouter(Optional.empty(), reason, now);
+        } else if (state.isConnected()) {
+            fail(
+                    Kind.REFUSED,
+                    Optional.empty(),
+                    "the router closes the connection without a word: check that "
+                            + handshake.orElseThrow().local().address()
+                            + " is one of its neighbours and not shut down; after an error some routers refuse for minutes",
+                    now);
+        }
+    }
+
+    /** BFD has found the path dead (RFC 5882 section 10.2). */
+    public void pathDown(long now) {
+        if (state == SessionState.ESTABLISHED) {
+            fail(
+                    ErrorCode.BFD_DOWN,
+                    "BFD found the path dead: check the link, or raise the intervals of the BFDProfile",
+                    now);
+        }
+    }
+
+    /** Bytes have come, in pieces of any size. */
+    public void received(ByteBuffer bytes, long now) {
+        try {
+            while (state.isConnected() && bytes.hasRemaining()) {
+                Optional<Message> message = reader.next(bytes);
+                if (message.isPresent()) {
+                    handle(message.get(), now);
+                }
+            }
+        } catch (BadMessageException bad) {
+            failByRouter(Optional.of(bad.answer()), String.valueOf(bad.getMessage()), now);
+        }
+    }
+
+    private void handle(Message message, long now) throws BadMessageException {
+        MessageType type = message.type();
+        effects.add(new Effect.Received(type));
+        if (type == MessageType.NOTIFICATION) {
+            notified(Notification.read(message), now);
+            return;
+        }
+        if (state == SessionState.OPEN_SENT) {
+            expect(type == MessageType.OPEN, type, ErrorCode.UNEXPECTED_IN_OPEN_SENT);
+            agreement = handshake.orElseThrow().accept(Open.read(message));
+            state = SessionState.OPEN_CONFIRM;
+            keepAlive(now);
+        } else if (state == SessionState.OPEN_CONFIRM) {
+            expect(type == MessageType.KEEPALIVE, type, ErrorCode.UNEXPECTED_IN_OPEN_CONFIRM);
+            establish(now);
+        } else {
+            expect(type != MessageType.OPEN, type, ErrorCode.UNEXPECTED_IN_ESTABLISHED);
+            if (type == MessageType.ROUTE_REFRESH) {
+                message.refreshedFamily().ifPresent(rib::refresh);
+            } else if (type == MessageType.UPDATE && ++updatesReceived == MANY_UPDATES) {
+                warn("the router sends many routes, and none of them is used: export nothing to the nodes");
+            }
+        }
+        holdUntil = patience().isZero() ? NEVER : now + patience().toNanos();
+    }
+
+    private Duration patience() {
+        return state == SessionState.ESTABLISHED ? agreement.hold() : OPEN_TIME;
+    }
+
+    private void expect(boolean holds, MessageType type, ErrorCode otherwise) throws BadMessageException {
+        if (!holds) {
+            throw new BadMessageException(
+                    Notification.of(otherwise), "the router sent " + type + " in the state " + state);
+        }
+    }
+
+    private void notified(Notification notification, long now) {
+        String why = handshake.orElseThrow().explain(notification, rib.wanted());
+        if (!why.equals(reason)) {
+            effects.add(new Effect.Report(Kind.NOTIFICATION, notification.toString()));
+        }
+        withoutCapabilities = notification.error() == ErrorCode.UNSUPPORTED_PARAMETER;
+        failByRouter(Optional.empty(), why, now);
+    }
+
+    private void establish(long now) {
+        state = SessionState.ESTABLISHED;
+        establishedAt = now;
+        restarted = false;
+        reason = "";
+        updatesReceived = 0;
+        warned.clear();
+        effects.add(new Effect.Report(
+                Kind.UP,
+                "from " + handshake.orElseThrow().local().address() + ", hold time "
+                        + agreement.hold().toSeconds() + " s"));
+        if (peer.gracefulRestart() && !agreement.gracefulRestart()) {
+            warn("enableGracefulRestart has no effect: switch graceful restart on at the router too");
+        }
+        rib.begin(agreement);
+    }
+
+    /** What time alone brings. Whatever has arrived must have been {@link #received} before, or a pause of this process looks like the router's. */
+    public void tick(long now) {
+        if (now >= leaveAt && rib.announced() > 0) {
+            rib.withdrawAll();
+            leaveAt = now + WITHDRAWAL;
+        } else if (now >= leaveAt) {
+            end(Optional.of(Notification.shutdown("the speaker is stopping")), "the speaker is stopping");
+        } else if (now >= dialAt) {
+            dialAt = NEVER;
+            state = SessionState.CONNECT;
+            effects.add(new Effect.Dial());
+        } else if (now >= holdUntil) {
+            fail(
+                    ErrorCode.HOLD_TIMER_EXPIRED,
+                    "nothing came from the router for " + patience().toSeconds()
+                            + " s: check the link; a router that is not on it needs multihop for this neighbour",
+                    now);
+        } else if (now >= keepaliveAt
+                && !urgent.isEmpty()
+                && now - sentAt > Math.max(SEND_HOLD, 2 * agreement.hold().toNanos())) {
+            fail(
+                    ErrorCode.SEND_HOLD_TIMER_EXPIRED,
+                    "the router does not read what it is sent: check its load, and the MTU of the path",
+                    now);
+        } else if (now >= keepaliveAt) {
+            keepAlive(now);
+        }
+    }
+
+    /** RFC 4271 sections 4.4 and 10. */
+    private void keepAlive(long now) {
+        if (!urgent.contains(Message.KEEPALIVE)) {
+            urgent.add(Message.KEEPALIVE);
+        }
+        long third = agreement.hold().toNanos() / 3;
+        long configured = peer.timers().keepalive().toNanos();
+        long interval = configured > 0 ? Math.min(configured, third) : third;
+        keepaliveAt = third == 0 ? NEVER : now + Math.max(SECOND, jittered(interval));
+    }
+
+    /** Ends it for good without losing traffic: the routes are made unattractive, withdrawn after {@code drain}, and then the router is told. */
+    public void leave(Duration drain, long now) {
+        rib.deprefer(true);
+        leaveAt = rib.announced() > 0 ? now + drain.toNanos() : now;
+    }
+
+    /** Ends it for good without a word, so that the router keeps the routes for the next speaker. */
+    public void restart() {
+        end(Optional.empty(), "the speaker is restarting, and the router keeps its routes");
+    }
+
+    /** Ends it for good and at once. */
+    public void remove() {
+        end(
+                Optional.of(Notification.of(ErrorCode.DECONFIGURED)),
+                "the BGPPeer is deleted or no longer selects this node");
+    }
+
+    private void end(Optional<Notification> notification, String why) {
+        if (state == SessionState.ESTABLISHED) {
+            effects.add(new Effect.Report(Kind.ENDED, why));
+        }
+        close(notification, why);
+    }
+
+    private void failByRouter(Optional<Notification> notification, String why, long now) {
+        fail(Kind.REFUSED, notification, why, now);
+        reasonIsFromRouter = true;
+    }
+
+    private void fail(ErrorCode error, String why, long now) {
+        fail(Kind.REFUSED, Optional.of(Notification.of(error)), why, now);
+    }
+
+    private void fail(Kind kind, Optional<Notification> notification, String why, long now) {
+        boolean wasUp = state == SessionState.ESTABLISHED;
+        boolean isLeaving = leaveAt != NEVER;
+        if (!why.equals(reason)) {
+            effects.add(new Effect.Report(wasUp ? Kind.DOWN : kind, why));
+        }
+        // The other program may go at any moment, as during a migration, and looking costs the router nothing.
+        if (wasUp && now - establishedAt >= STABLE || kind == Kind.EXISTS) {
+            failures = kind == Kind.EXISTS ? 1 : 0;
+        }
+        close(notification, why);
+        if (!isLeaving) {
+            state = SessionState.ACTIVE;
+            dialAt = now
+                    + jittered(Math.min(
+                            SECOND << Math.min(failures++, 16),
+                            peer.timers().connect().toNanos()));
+        }
+    }
+
+    private void close(Optional<Notification> notification, String why) {
+        effects.add(new Effect.Close(notification.filter(_ -> state.isConnected())));
+        state = SessionState.IDLE;
+        reason = why;
+        reasonIsFromRouter = false;
+        urgent.clear();
+        rib.end();
+        dialAt = NEVER;
+        holdUntil = NEVER;
+        keepaliveAt = NEVER;
+        leaveAt = NEVER;
+    }
+
+    private long jittered(long nanos) {
+        return (long) (nanos * (1 - random.getAsDouble() / 4));
+    }
+
+    private void warn(String text) {
+        if (warned.add(text)) {
+            effects.add(new Effect.Report(Kind.WARNING, text));
+        }
+    }
+}

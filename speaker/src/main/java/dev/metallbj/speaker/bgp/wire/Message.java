@@ -1,0 +1,47 @@
+package dev.metallbj.speaker.bgp.wire;
+
+import dev.metallbj.config.IpFamily;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** One message with its header (RFC 4271 section 4.1). Immutable. */
+public final class Message {
+    /** Bytes of the longest message, with its header. */
+    public static final int LONGEST = 4096;
+
+    public static final Message KEEPALIVE = new Message(MessageType.KEEPALIVE, ByteBuffer.allocate(0));
+
+    static final int HEADER = 19;
+
+    private final MessageType type;
+    private final byte[] bytes;
+
+    Message(MessageType type, ByteBuffer body) {
+        this.type = type;
+        this.bytes = new byte[HEADER + body.remaining()];
+        ByteBuffer.wrap(bytes)
+                .putLong(-1)
+                .putLong(-1)
+                .putShort((short) bytes.length)
+                .put((byte) type.code)
+                .put(body);
+    }
+
+    public MessageType type() {
+        return type;
+    }
+
+    /** All of it, in a buffer of the caller's own. */
+    public ByteBuffer bytes() {
+        return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    }
+
+    /** The family that a ROUTE-REFRESH asks for; empty for one that we do not know, which is ignored (RFC 2918 section 4). */
+    public Optional<IpFamily> refreshedFamily() {
+        return Unicast.family(body().getInt());
+    }
+
+    ByteBuffer body() {
+        return bytes().position(HEADER);
+    }
+}

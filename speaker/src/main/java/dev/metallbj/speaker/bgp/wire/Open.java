@@ -1,0 +1,177 @@
+package dev.metallbj.speaker.bgp.wire;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.speaker.bgp.wire.Capability.ExtendedNextHop;
+import dev.metallbj.speaker.bgp.wire.Capability.FourOctetAsn;
+import dev.metallbj.speaker.bgp.wire.Capability.GracefulRestart;
+import dev.metallbj.speaker.bgp.wire.Capability.Multiprotocol;
+import dev.metallbj.speaker.bgp.wire.Capability.RouteRefresh;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first message of each side (RFC 4271 section 4.2).
+ *
+ * @param asn that of the capability, where there is one
+ * @param capabilities without the unknown ones
+ */
+public record Open(long asn, int holdSeconds, int identifier, List<Capability> capabilities) {
+    private static final byte VERSION = 4;
+    private static final short AS_TRANS = 23456;
+    private static final byte CAPABILITIES = 2;
+    private static final byte EXTENDED_LENGTH = (byte) 255;
+
+    private static final byte MULTIPROTOCOL = 1;
+    private static final byte ROUTE_REFRESH = 2;
+    private static final byte EXTENDED_NEXT_HOP = 5;
+    private static final byte GRACEFUL_RESTART = 64;
+    private static final byte FOUR_OCTET_ASN = 65;
+
+    private static final int RESTARTED = 0x8000;
+    private static final int RESTART_TIME = 0x0fff;
+    private static final byte FORWARDING = (byte) 0x80;
+
+    public Open {
+        capabilities = List.copyOf(capabilities);
+    }
+
+    public boolean has(Class<? extends Capability> kind) {
+        return capabilities.stream().anyMatch(kind::isInstance);
+    }
+
+    /** Who names no family at all speaks IPv4. */
+    public boolean offers(IpFamily family) {
+        return has(Multiprotocol.class)
+                ? capabilities.contains(new Multiprotocol(Optional.of(family)))
+                : family == IpFamily.IPV4;
+    }
+
+    /** An ASN where there is room for two octets only (RFC 6793 section 4.2.2). */
+    static short twoOctets(long asn) {
+        return asn > 0xffff ? AS_TRANS : (short) asn;
+    }
+
+    public Message message() {
+        ByteBuffer all = ByteBuffer.allocate(253);
+        capabilities.forEach(one -> write(one, all));
+        int length = all.position();
+        ByteBuffer body = ByteBuffer.allocate(12 + length);
+        body.put(VERSION).putShort(twoOctets(asn)).putShort((short) holdSeconds).putInt(identifier);
+        if (length == 0) {
+            body.put((byte) 0);
+        } else {
+            body.put((byte) (2 + length)).put(CAPABILITIES).put((byte) length).put(all.flip());
+        }
+        return new Message(MessageType.OPEN, body.flip());
+    }
+
+    private static void write(Capability capability, ByteBuffer out) {
+        switch (capability) {
+            case Multiprotocol one ->
+                out.put(MULTIPROTOCOL)
+                        .put((byte) 4)
+                        .putInt(one.family().map(Unicast::word).orElse(0));
+            case RouteRefresh _ -> out.put(ROUTE_REFRESH).put((byte) 0);
+            case ExtendedNextHop _ ->
+                out.put(EXTENDED_NEXT_HOP)
+                        .put((byte) 6)
+                        .putInt(Unicast.word(IpFamily.IPV4))
+                        .putShort(Unicast.afi(IpFamily.IPV6));
+            case GracefulRestart one -> {
+                out.put(GRACEFUL_RESTART).put((byte) 10).putShort((short)
+                        ((one.restarted() ? RESTARTED : 0) | one.seconds()));
+                for (IpFamily family : IpFamily.values()) {
+                    out.putShort(Unicast.afi(family)).put(Unicast.SAFI).put(FORWARDING);
+                }
+            }
+            case FourOctetAsn one -> out.put(FOUR_OCTET_ASN).put((byte) 4).putInt((int) one.asn());
+        }
+    }
+
+    /**
+     * Reads an OPEN; whether its values are acceptable is the session's to say.
+     *
+     * @throws BadMessageException for another version, an unknown parameter, or lengths that do not add up
+     */
+    public static Open read(Message message) throws BadMessageException {
+        ByteBuffer body = message.body();
+        int version = Byte.toUnsignedInt(body.get());
+        if (version != VERSION) {
+            throw new BadMessageException(
+                    Notification.of(ErrorCode.BAD_VERSION, (byte) 0, VERSION),
+                    "the router speaks BGP version " + version + ", and 4 is needed");
+        }
+        long asn = body.getChar();
+        int hold = body.getChar();
+        int identifier = body.getInt();
+        List<Capability> capabilities;
+        try {
+            capabilities = readParameters(body);
+        } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
+            throw new BadMessageException(
+                    Notification.of(ErrorCode.MALFORMED_OPEN), "the router sent an OPEN whose lengths do not add up");
+        }
+        for (Capability one : capabilities) {
+            if (one instanceof FourOctetAsn(long wide)) {
+                asn = wide;
+            }
+        }
+        return new Open(asn, hold, identifier, capabilities);
+    }
+
+    private static List<Capability> readParameters(ByteBuffer body) throws BadMessageException {
+        // RFC 9072 section 2
+        boolean extended = body.get(body.position()) != 0 && body.get(body.position() + 1) == EXTENDED_LENGTH;
+        ByteBuffer parameters = value(body.position(body.position() + (extended ? 2 : 0)), extended);
+        if (body.hasRemaining()) {
+            throw new IndexOutOfBoundsException("bytes after the parameters");
+        }
+        List<Capability> capabilities = new ArrayList<>();
+        while (parameters.hasRemaining()) {
+            int type = Byte.toUnsignedInt(parameters.get());
+            ByteBuffer parameter = value(parameters, extended);
+            if (type != CAPABILITIES) {
+                throw new BadMessageException(
+                        Notification.of(ErrorCode.UNSUPPORTED_PARAMETER),
+                        "the router sent an OPEN with the unknown parameter " + type);
+            }
+            while (parameter.hasRemaining()) {
+                readCapability(parameter.get(), value(parameter, false), capabilities);
+            }
+        }
+        return capabilities;
+    }
+
+    private static void readCapability(byte code, ByteBuffer value, List<Capability> found) {
+        switch (code) {
+            case MULTIPROTOCOL -> found.add(new Multiprotocol(Unicast.family(value.getInt() & ~0xff00)));
+            case ROUTE_REFRESH -> found.add(new RouteRefresh());
+            case EXTENDED_NEXT_HOP -> {
+                while (value.hasRemaining()) {
+                    int routes = value.getInt();
+                    if (value.getShort() == Unicast.afi(IpFamily.IPV6) && routes == Unicast.word(IpFamily.IPV4)) {
+                        found.add(new ExtendedNextHop());
+                    }
+                }
+            }
+            case GRACEFUL_RESTART -> {
+                // Routers from before the RFC send it empty.
+                int word = value.remaining() < 2 ? 0 : value.getChar();
+                found.add(new GracefulRestart((word & RESTARTED) != 0, word & RESTART_TIME));
+            }
+            case FOUR_OCTET_ASN -> found.add(new FourOctetAsn(Integer.toUnsignedLong(value.getInt())));
+            default -> {}
+        }
+    }
+
+    /** Takes a length and so many bytes. */
+    private static ByteBuffer value(ByteBuffer from, boolean twoOctetLength) {
+        int length = twoOctetLength ? from.getChar() : Byte.toUnsignedInt(from.get());
+        ByteBuffer value = from.slice(from.position(), length);
+        from.position(from.position() + length);
+        return value;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.metallbj.speaker.bgp.wire;
+
+import dev.metallbj.config.IpFamily;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The numbers of the two unicast families (RFC 4760). */
+final class Unicast {
+    static final byte SAFI = 1;
+
+    private Unicast() {}
+
+    static short afi(IpFamily family) {
+        return (short) (family == IpFamily.IPV4 ? 1 : 2);
+    }
+
+    /** AFI, a zero and SAFI, as capabilities and ROUTE-REFRESH have them. */
+    static int word(IpFamily family) {
+        return afi(family) << 16 | SAFI;
+    }
+
+    static Optional<IpFamily> family(int word) {
+        return Arrays.stream(IpFamily.values()).filter(one -> word(one) == word).findFirst();
+    }
+}

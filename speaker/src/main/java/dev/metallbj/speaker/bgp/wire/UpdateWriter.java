@@ -1,0 +1,162 @@
+package dev.metallbj.speaker.bgp.wire;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.CommunityValue;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Writes the UPDATEs of one family on one session, each with as many prefixes as fit (RFC 4271 section 4.3, RFC 4760).
+ *
+ * @param asn ours
+ * @param internal iBGP: an empty AS path, and a local preference
+ * @param fourOctets whether the router knows ASNs of four octets
+ * @param nextHop one address, or a global and a link-local IPv6 one (RFC 2545 section 3)
+ */
+public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean fourOctets, List<IpAddress> nextHop) {
+    private static final int WELL_KNOWN = 0x40;
+    private static final int OPTIONAL = 0x80;
+    private static final int OPTIONAL_TRANSITIVE = 0xc0;
+    private static final int EXTENDED_LENGTH = 0x10;
+
+    private static final int ORIGIN = 1;
+    private static final int AS_PATH = 2;
+    private static final int NEXT_HOP = 3;
+    private static final int LOCAL_PREF = 5;
+    private static final int COMMUNITIES = 8;
+    private static final int MP_REACH_NLRI = 14;
+    private static final int MP_UNREACH_NLRI = 15;
+    private static final int AS4_PATH = 17;
+    private static final int LARGE_COMMUNITY = 32;
+
+    private static final short SEQUENCE_OF_ONE = 0x0201;
+    private static final int LONGEST_PREFIX = 17;
+
+    /** For prefixes and attributes, beside the header, the two lengths and the longest head of an MP_REACH_NLRI. */
+    private static final int ROOM = Message.LONGEST - Message.HEADER - 4 - 41;
+
+    public UpdateWriter {
+        nextHop = List.copyOf(nextHop);
+    }
+
+    /** Says that all routes of the family have been sent (RFC 4724 section 2). */
+    public static Message endOfRib(IpFamily family) {
+        return withdrawal(family, family != IpFamily.IPV4, ByteBuffer.allocate(0));
+    }
+
+    /** None if there are so many communities that no prefix fits beside them. */
+    public List<Message> announce(List<Cidr> prefixes, long localPref, List<CommunityValue> communities) {
+        ByteBuffer attributes = attributes(localPref, communities);
+        int room = ROOM - attributes.remaining();
+        return room < LONGEST_PREFIX
+                ? List.of()
+                : pack(prefixes, room, nlri -> announcement(attributes.duplicate(), nlri));
+    }
+
+    public List<Message> withdraw(List<Cidr> prefixes) {
+        return pack(prefixes, ROOM, nlri -> withdrawal(family, isMultiprotocol(), nlri));
+    }
+
+    private boolean isMultiprotocol() {
+        return !nextHop.getFirst().isV4();
+    }
+
+    private static List<Message> pack(List<Cidr> prefixes, int room, Function<ByteBuffer, Message> wrap) {
+        List<Message> messages = new ArrayList<>();
+        ByteBuffer nlri = ByteBuffer.allocate(room);
+        for (Cidr prefix : prefixes) {
+            int length = Math.ceilDiv(prefix.prefixLength(), 8);
+            if (nlri.remaining() <= length) {
+                messages.add(wrap.apply(nlri.flip()));
+                nlri.clear();
+            }
+            nlri.put((byte) prefix.prefixLength()).put(prefix.base().toBytes(), 0, length);
+        }
+        if (nlri.position() > 0) {
+            messages.add(wrap.apply(nlri.flip()));
+        }
+        return messages;
+    }
+
+    private Message announcement(ByteBuffer attributes, ByteBuffer nlri) {
+        ByteBuffer body = ByteBuffer.allocate(Message.LONGEST).putInt(0);
+        if (isMultiprotocol()) {
+            // First of all attributes (RFC 7606 section 5.1); it takes the prefixes.
+            int hops = 16 * nextHop.size();
+            head(body, OPTIONAL, MP_REACH_NLRI, 5 + hops + nlri.remaining())
+                    .putShort(Unicast.afi(family))
+                    .put(Unicast.SAFI)
+                    .put((byte) hops);
+            nextHop.forEach(hop -> body.put(hop.toBytes()));
+            body.put((byte) 0).put(nlri);
+        }
+        endAttributes(body.put(attributes));
+        return new Message(MessageType.UPDATE, body.put(nlri).flip());
+    }
+
+    private static Message withdrawal(IpFamily family, boolean multiprotocol, ByteBuffer nlri) {
+        ByteBuffer body = ByteBuffer.allocate(Message.LONGEST);
+        if (multiprotocol) {
+            head(body.putInt(0), OPTIONAL, MP_UNREACH_NLRI, 3 + nlri.remaining())
+                    .putShort(Unicast.afi(family))
+                    .put(Unicast.SAFI)
+                    .put(nlri);
+            endAttributes(body);
+        } else {
+            body.putShort((short) nlri.remaining()).put(nlri).putShort((short) 0);
+        }
+        return new Message(MessageType.UPDATE, body.flip());
+    }
+
+    private static void endAttributes(ByteBuffer body) {
+        body.putShort(2, (short) (body.position() - 4));
+    }
+
+    /** In the order of their types. */
+    private ByteBuffer attributes(long localPref, List<CommunityValue> communities) {
+        ByteBuffer out = ByteBuffer.allocate(64 + 12 * communities.size());
+        head(out, WELL_KNOWN, ORIGIN, 1).put((byte) 0);
+        if (internal) {
+            head(out, WELL_KNOWN, AS_PATH, 0);
+        } else if (fourOctets) {
+            head(out, WELL_KNOWN, AS_PATH, 6).putShort(SEQUENCE_OF_ONE).putInt((int) asn);
+        } else {
+            head(out, WELL_KNOWN, AS_PATH, 4).putShort(SEQUENCE_OF_ONE).putShort(Open.twoOctets(asn));
+        }
+        if (!isMultiprotocol()) {
+            head(out, WELL_KNOWN, NEXT_HOP, 4).putInt(nextHop.getFirst().v4Bits());
+        }
+        if (internal) {
+            head(out, WELL_KNOWN, LOCAL_PREF, 4).putInt((int) localPref);
+        }
+        List<CommunityValue> standard =
+                communities.stream().filter(one -> !one.large()).toList();
+        if (!standard.isEmpty()) {
+            head(out, OPTIONAL_TRANSITIVE, COMMUNITIES, 4 * standard.size());
+            standard.forEach(one -> out.putShort((short) one.first()).putShort((short) one.second()));
+        }
+        if (!internal && !fourOctets && asn > 0xffff) {
+            head(out, OPTIONAL_TRANSITIVE, AS4_PATH, 6)
+                    .putShort(SEQUENCE_OF_ONE)
+                    .putInt((int) asn);
+        }
+        List<CommunityValue> large =
+                communities.stream().filter(CommunityValue::large).toList();
+        if (!large.isEmpty()) {
+            head(out, OPTIONAL_TRANSITIVE, LARGE_COMMUNITY, 12 * large.size());
+            large.forEach(one ->
+                    out.putInt((int) one.first()).putInt((int) one.second()).putInt((int) one.third()));
+        }
+        return out.flip();
+    }
+
+    private static ByteBuffer head(ByteBuffer out, int flags, int type, int length) {
+        return length > 255
+                ? out.put((byte) (flags | EXTENDED_LENGTH)).put((byte) type).putShort((short) length)
+                : out.put((byte) flags).put((byte) type).put((byte) length);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.metallbj.speaker.bgp.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.CommunityValue;
+import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.speaker.bgp.wire.BadMessageException;
+import dev.metallbj.speaker.bgp.wire.Capability;
+import dev.metallbj.speaker.bgp.wire.Message;
+import dev.metallbj.speaker.bgp.wire.Open;
+import dev.metallbj.speaker.bgp.wire.UpdateWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Our messages against MetalLB's, and those of real routers against a session. */
+class BgpWireVectorsTest {
+    @TestFactory
+    Stream<DynamicTest> cases() {
+        return VectorCases.of("bgp-wire.json")
+                .valueStream()
+                .map(one -> dynamicTest(one.path("id").asText(), () -> {
+                    switch (one.path("kind").asText()) {
+                        case "open" -> open(one.path("input"), one);
+                        case "keepalive" -> assertEquals(one.path("hex").asText(), Conversation.hex(Message.KEEPALIVE));
+                        case "update" -> update(one.path("input"), one);
+                        case "withdraw" -> withdraw(one);
+                        case "received" -> received(one);
+                        case "conversation" -> conversation(one);
+                        default -> throw new AssertionError("unknown kind of case");
+                    }
+                }));
+    }
+
+    private static void open(JsonNode input, JsonNode one) throws BadMessageException {
+        long asn = input.path("asn").asLong();
+        Open open = new Open(
+                asn,
+                input.path("holdTime").asInt() & 0xffff,
+                IpAddress.parse(input.path("routerID").asText()).v4Bits(),
+                List.of(Conversation.MODERN.get(0), Conversation.MODERN.get(1), new Capability.FourOctetAsn(asn)));
+        assertEquals(one.path("hex").asText(), Conversation.hex(open.message()));
+        assertEquals(open, Open.read(open.message()));
+    }
+
+    private static void update(JsonNode input, JsonNode one) {
+        Cidr prefix = Conversation.prefix(input.path("prefix").asText());
+        UpdateWriter writer = new UpdateWriter(
+                prefix.base().family(),
+                input.path("asn").asLong(),
+                input.path("ibgp").asBoolean(),
+                input.path("fourByte").asBoolean(),
+                List.of(IpAddress.parse(input.path("nextHop").asText())));
+        RouterTable ours = new RouterTable()
+                .readAll(writer.announce(
+                        List.of(prefix),
+                        input.path("localPref").asLong(),
+                        input.path("communities")
+                                .valueStream()
+                                .map(BgpWireVectorsTest::community)
+                                .toList()));
+        // What MetalLB cannot write is written here all the same.
+        assertEquals(Set.of(prefix), ours.routes.keySet());
+        if (!one.has("error")) {
+            assertEquals(new RouterTable().read(bytes(one)).routes, ours.routes);
+        }
+    }
+
+    private static CommunityValue community(JsonNode text) {
+        long[] numbers = Stream.of(text.asText().replace("large:", "").split(":"))
+                .mapToLong(Long::parseLong)
+                .toArray();
+        return new CommunityValue(numbers.length == 3, numbers[0], numbers[1], numbers.length == 3 ? numbers[2] : 0);
+    }
+
+    private static void withdraw(JsonNode one) {
+        UpdateWriter writer = new UpdateWriter(IpFamily.IPV4, 1, false, true, List.of(Conversation.LOCAL.address()));
+        JsonNode input = one.at("/input/prefixes");
+        // A number stands for more than MetalLB can write.
+        List<Cidr> prefixes = input.isNumber()
+                ? IntStream.range(0, input.asInt())
+                        .mapToObj(i -> new Cidr(IpAddress.ofV4(i), 32))
+                        .toList()
+                : input.valueStream()
+                        .map(text -> Conversation.prefix(text.asText()))
+                        .toList();
+        assertEquals(
+                one.has("hex") ? new RouterTable().read(bytes(one)).withdrawn : prefixes,
+                new RouterTable().readAll(writer.withdraw(prefixes)).withdrawn);
+    }
+
+    private static void received(JsonNode one) {
+        Conversation talk = Conversation.inOpenSent();
+        talk.session.received(bytes(one), talk.now);
+        String outcome = switch (talk.session.state()) {
+            case OPEN_CONFIRM -> "accept";
+            case OPEN_SENT -> "wait for more";
+            default -> talk.outcome();
+        };
+        assertEquals(one.path("rfc").asText(), outcome);
+    }
+
+    private static void conversation(JsonNode one) {
+        Conversation talk = Conversation.inOpenSent();
+        for (JsonNode message : one.path("messages")) {
+            if (message.path("from").asText().equals("router")
+                    && message.has("hex")
+                    && talk.session.state().isConnected()) {
+                talk.session.received(bytes(message), talk.now);
+                assertEquals(
+                        message.at("/decoded/type").asText().equals("NOTIFICATION") ? "close" : "open", talk.outcome());
+            }
+        }
+    }
+
+    private static ByteBuffer bytes(JsonNode one) {
+        return Conversation.bytes(one.path("hex").asText());
+    }
+}
