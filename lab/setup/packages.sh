@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes sure that the Debian packages which the lab needs are there, and those of the sets named: image, emulation, browser, cluster, release.
+# Makes sure that the Debian packages which the lab needs are there, and those of the sets named: image, emulation, browser, routers, cluster, release.
 # As root on Debian it installs what is missing; elsewhere it prints the command and exits 2.
 #
 # Usage: lab/setup/packages.sh [SET...]
@@ -25,6 +25,12 @@ emulation=(
 )
 browser=(
   "chromium chromium"
+)
+routers=(
+  "frr vtysh"
+  "bird2 birdc"
+  "gobgpd gobgpd"
+  "exabgp exabgp"
 )
 release=(
   "skopeo skopeo"

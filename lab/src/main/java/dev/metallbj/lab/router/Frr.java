@@ -1,0 +1,81 @@
+package dev.metallbj.lab.router;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.network.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** FRR with zebra, which puts the routes into the kernel, and with BFD. */
+public final class Frr extends Router {
+    /** Its daemons leave folders there when they are killed; the mount is theirs alone. */
+    private static final String PRIVATELY = "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
+
+    public Frr(Lab lab, Host host) {
+        super(lab, host, "frr.conf");
+    }
+
+    @Override
+    void launch(String configuration) {
+        launch("zebra", "");
+        launch(
+                "bfdd",
+                "bfd\n profile fast\n  receive-interval 100\n  transmit-interval 100\n",
+                "--bfdctl",
+                file("bfdd.ctl"));
+        launch("bgpd", configuration);
+    }
+
+    private void launch(String name, String configuration, String... more) {
+        List<String> argv = new ArrayList<>(List.of("sh", "-c", PRIVATELY, name, "/usr/lib/frr/" + name));
+        argv.addAll(List.of("-u", "root", "-g", "frrvty", "-P", "0", "--log", "stdout"));
+        argv.addAll(List.of("-f", write(name + ".conf", configuration), "-i", file(name + ".pid")));
+        argv.addAll(List.of("-z", file("zserv.api"), "--vty_socket", folder().toString()));
+        argv.addAll(List.of(more));
+        daemon(name, argv.toArray(String[]::new));
+        await(() -> run("ss", "-Hlx").contains(name + ".vty"));
+    }
+
+    /** What vtysh prints for these commands. */
+    public String vtysh(String... commands) {
+        return Commands.run("vtysh", "--vty_socket", folder().toString(), "-c", String.join("\n", commands));
+    }
+
+    /** Changes the running configuration below {@code router bgp}. */
+    public void configure(String... lines) {
+        vtysh("configure terminal", "router bgp", String.join("\n", lines));
+    }
+
+    /** The answer to {@code show WHAT json}. */
+    public JsonNode show(String what) {
+        return json(vtysh("show " + what + " json"));
+    }
+
+    /** How many of its BFD sessions are up. */
+    public long bfdSessionsUp() {
+        return show("bfd peers")
+                .valueStream()
+                .filter(peer -> peer.path("status").asText().equals("up"))
+                .count();
+    }
+
+    @Override
+    public Set<ReceivedRoute> routes(String prefix) {
+        return show("bgp " + family(prefix) + " unicast " + prefix)
+                .path("paths")
+                .valueStream()
+                .map(path -> new ReceivedRoute(
+                        path.at("/nexthops/0/ip").asText(),
+                        joined(path.at("/aspath/segments/0/list"), " "),
+                        path.path("locPrf").asLong(100),
+                        Stream.of("/community/list", "/largeCommunity/list")
+                                .flatMap(list -> path.at(list).valueStream())
+                                .map(one -> one.asText().replace("gracefulShutdown", "65535:0"))
+                                .collect(Collectors.toSet())))
+                .collect(Collectors.toSet());
+    }
+}

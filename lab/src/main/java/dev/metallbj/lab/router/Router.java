@@ -1,0 +1,156 @@
+package dev.metallbj.lab.router;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.process.Child;
+import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A routing daemon on a machine of its own, by default in AS 64513 for nodes in AS 64512 ({@code lab/routers}). Ends with the lab. */
+public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Lab lab;
+    private final Host host;
+    private final String defaultFile;
+    private final List<Child> daemons = new ArrayList<>();
+
+    Router(Lab lab, Host host, String defaultFile) {
+        this.lab = lab;
+        this.host = host;
+        this.defaultFile = defaultFile;
+    }
+
+    /** Why there can be no routers on this machine; empty if there can. */
+    public static Optional<String> unavailable() {
+        return Stream.of("vtysh", "birdc", "gobgpd", "exabgp")
+                .filter(program -> Commands.find(program).isEmpty())
+                .findFirst()
+                .map(program -> program + " is missing: lab/setup/packages.sh routers installs it");
+    }
+
+    /** The paths that it has for a prefix now. */
+    public abstract Set<ReceivedRoute> routes(String prefix);
+
+    abstract void launch(String configuration);
+
+    /** Starts it; listens when this returns. */
+    public void start() {
+        start(UnaryOperator.identity());
+    }
+
+    /** As {@link #start()}, with an edited configuration. */
+    public void start(UnaryOperator<String> edit) {
+        launch(edit.apply(read(ProjectFiles.get("lab/routers/" + defaultFile))).replace("ROUTER_ID", address()));
+        await(() -> !run("ss", "-Hltn", "sport = 179").isBlank());
+    }
+
+    /** As a crash would. */
+    public void kill() {
+        daemons.reversed().forEach(Child::kill);
+        daemons.clear();
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public String address() {
+        return host.addresses().v4();
+    }
+
+    /** In the order of their start. */
+    public List<Child> daemons() {
+        return List.copyOf(daemons);
+    }
+
+    /** The next hops of {@link #routes}. */
+    public Set<String> nextHops(String prefix) {
+        return routes(prefix).stream().map(ReceivedRoute::nextHop).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public String toString() {
+        return host.name();
+    }
+
+    final void daemon(String name, String... argv) {
+        daemons.add(lab.processes()
+                .start(Command.of(host.name() + "-" + name, List.of(argv)).in(host.namespace())));
+    }
+
+    final void await(BooleanSupplier isUp) {
+        Await.require(
+                Duration.ofMillis(50),
+                PATIENCE,
+                isUp,
+                () -> this + " does not start:\n" + daemons.getLast().logTail(20));
+    }
+
+    final String run(String... argv) {
+        return Commands.run(
+                Stream.concat(Stream.of("ip", "netns", "exec", host.namespace().name()), Stream.of(argv))
+                        .toArray(String[]::new));
+    }
+
+    final Path folder() {
+        return lab.run().folder().resolve(host.name() + "-router");
+    }
+
+    final String file(String name) {
+        return folder().resolve(name).toString();
+    }
+
+    final String write(String name, String text) {
+        try {
+            return Files.writeString(Files.createDirectories(folder()).resolve(name), text)
+                    .toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What a program says before its JSON is skipped. */
+    static JsonNode json(String text) {
+        try {
+            return JSON.readTree(text.replaceFirst("^[^{\\[]*", ""));
+        } catch (IOException e) {
+            throw new UncheckedIOException(text, e);
+        }
+    }
+
+    static String joined(JsonNode numbers, String separator) {
+        return numbers.valueStream().map(JsonNode::asText).collect(Collectors.joining(separator));
+    }
+
+    static String family(String prefix) {
+        return prefix.contains(":") ? "ipv6" : "ipv4";
+    }
+}

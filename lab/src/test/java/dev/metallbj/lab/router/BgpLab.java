@@ -1,0 +1,102 @@
+package dev.metallbj.lab.router;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Controller and speakers with one Service that is meant for BGP, and what tests ask of them. One test thread. */
+final class BgpLab implements AutoCloseable {
+    static final String PREFIX = BgpManifests.IP + "/32";
+    static final String PREFIX_V6 = "2001:db8:100::53/128";
+    static final String ONLY_NODE_A = "nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-a}}]";
+    static final Duration PATIENCE = Duration.ofSeconds(45);
+
+    final Lab lab;
+    final BgpManifests objects;
+    private final Map<Node, Program> speakers = new LinkedHashMap<>();
+    private int hosts = 10;
+
+    BgpLab(Lab.Builder builder) {
+        Router.unavailable().ifPresent(reason -> {
+            System.out.println("SKIPPED: " + reason);
+            abort(reason);
+        });
+        lab = builder.crds(ProjectFiles.get("crds/manifests")).start();
+        objects = new BgpManifests(lab);
+    }
+
+    void startPrograms() {
+        lab.startController();
+        lab.nodes().forEach(this::startSpeaker);
+        objects.dns("Cluster");
+        speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE.multipliedBy(2)));
+    }
+
+    Program startSpeaker(Node node, String... flags) {
+        speakers.put(node, lab.startSpeaker(node, flags));
+        return speaker(node);
+    }
+
+    Program speaker(Node node) {
+        return requireNonNull(speakers.get(node));
+    }
+
+    Host host(String name) {
+        return lab.segment().addClient(name, hosts++);
+    }
+
+    static Set<String> addresses(List<Node> nodes) {
+        return nodes.stream().map(node -> node.addresses().v4()).collect(Collectors.toSet());
+    }
+
+    /** A field of the status of each object of a kind, sorted. */
+    List<String> statuses(String kind, String field) {
+        return objects.list(kind).stream()
+                .map(one -> String.valueOf(one.<Object>get("status", field)))
+                .sorted()
+                .toList();
+    }
+
+    /** {@code reason: message} of each Event about an object of this name. */
+    String events(String name) {
+        return lab.kubernetes().v1().events().inAnyNamespace().list().getItems().stream()
+                .filter(event -> name.equals(event.getInvolvedObject().getName()))
+                .map(event -> event.getReason() + ": " + event.getMessage())
+                .collect(Collectors.joining("\n"));
+    }
+
+    <T> void await(T expected, Supplier<T> seen) {
+        await(expected.toString(), seen, expected::equals);
+    }
+
+    void awaitText(String part, Supplier<String> seen) {
+        await(part, seen, text -> text.contains(part));
+    }
+
+    private <T> void await(String expected, Supplier<T> seen, Predicate<T> holds) {
+        assertTrue(
+                Await.every(Duration.ofMillis(100), PATIENCE, () -> holds.test(seen.get())),
+                () -> "expected " + expected + ", seen " + seen.get() + "\n"
+                        + speaker(lab.nodes().getFirst()).process().logTail(8));
+    }
+
+    @Override
+    public void close() {
+        lab.close();
+    }
+}
