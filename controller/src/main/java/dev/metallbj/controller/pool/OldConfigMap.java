@@ -85,7 +85,7 @@ public final class OldConfigMap {
                     .addKeyValue("event", "configWarning")
                     .log("there is no IPAddressPool, and the ConfigMap " + namespace + "/" + NAME
                             + " is a configuration for MetalLB before 0.13, which is no longer read: create an IPAddressPool for each"
-                            + " of its address-pools, and an L2Advertisement to announce them");
+                            + " of its address-pools, and an L2Advertisement or BGPAdvertisement to announce them");
         }
         if (answer != Answer.NONE) {
             last = answer;

@@ -19,7 +19,7 @@ final class PlanTexts {
                         .map(
                                 name -> "The ConfigMap " + name
                                         + " is a configuration for MetalLB before 0.13, which is no longer read: create an IPAddressPool for"
-                                        + " each of its address-pools, and an L2Advertisement to announce them, in the same namespace.")
+                                        + " each of its address-pools, and an L2Advertisement or BGPAdvertisement to announce them, in the same namespace.")
                         .orElse("Create one in the namespace of the controller.");
     }
 

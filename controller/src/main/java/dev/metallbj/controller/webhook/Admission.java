@@ -2,16 +2,13 @@ package dev.metallbj.controller.webhook;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.webhook.AdmissionRequest.Item;
-import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
-import dev.metallbj.controller.webhook.ReviewedKind.Unread;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -55,12 +52,10 @@ public final class Admission {
                 ReviewedKind.POOL,
                 new PoolDecider(operatorNamespace, lbClass, stored, services, nodes));
         put("v1beta1-l2advertisement", ReviewedKind.ADVERTISEMENT, new AdvertisementDecider(operatorNamespace, stored));
-        putStoredOnly("v1beta1-bgpadvertisement", ReviewedKind.storedOnly("BGPAdvertisement", "v1beta1"));
-        putStoredOnly("v1beta1-community", ReviewedKind.storedOnly("Community", "v1beta1"));
-        putStoredOnly("v1beta1-bfdprofile", ReviewedKind.storedOnly("BFDProfile", "v1beta1"));
-        ReviewedKind<Unread> peer = ReviewedKind.storedOnly("BGPPeer", "v1beta1", "v1beta2");
-        putStoredOnly("v1beta1-bgppeer", peer);
-        putStoredOnly("v1beta2-bgppeer", peer);
+        putBgp("BGPAdvertisement", stored, operatorNamespace, "v1beta1");
+        putBgp("Community", stored, operatorNamespace, "v1beta1");
+        putBgp("BFDProfile", stored, operatorNamespace, "v1beta1");
+        putBgp("BGPPeer", stored, operatorNamespace, "v1beta1", "v1beta2");
     }
 
     /** By path. */
@@ -68,8 +63,14 @@ public final class Admission {
         return Map.copyOf(handlers);
     }
 
-    private void putStoredOnly(String path, ReviewedKind<Unread> kind) {
-        put(path, kind, request -> storedOnly(kind.name(), request));
+    /** The decider is made for each request, so that no class of BGP is loaded where nobody uses it. */
+    private void putBgp(String kind, StoredObjects stored, String namespace, String... versions) {
+        for (String version : versions) {
+            put(
+                    version + "-" + kind.toLowerCase(Locale.ROOT),
+                    ReviewedKind.untyped(kind, versions),
+                    request -> new BgpDecider(kind, namespace, stored).decide(request));
+        }
     }
 
     private <S> void put(String path, ReviewedKind<S> kind, Decider<S> decider) {
@@ -86,15 +87,5 @@ public final class Admission {
             LOG.atInfo().addKeyValue("event", "admissionRefused").log(message);
         }
         return ReviewAnswer.of(request.uid(), decision);
-    }
-
-    private static Decision storedOnly(String kind, AdmissionRequest<Unread> request) {
-        if (request.operation() == Operation.DELETE
-                || request.object().map(Item::deleted).orElse(false)) {
-            return new Decision.Allowed(List.of());
-        }
-        String name = request.object().map(Item::name).orElse("");
-        return new Decision.Allowed(List.of(kind + " " + request.namespace() + "/" + name
-                + " is stored but has no effect: there is no BGP mode; announce addresses with an L2Advertisement"));
     }
 }

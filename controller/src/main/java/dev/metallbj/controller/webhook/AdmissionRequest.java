@@ -28,8 +28,10 @@ record AdmissionRequest<S>(
      * @param name or what its name will begin with
      * @param deleted whether it only waits for its finalizers
      * @param spec empty when it has none
+     * @param unknown fields beside the spec, which the API server keeps only in the kinds of BGP
      */
-    record Item<S>(String name, Map<String, String> labels, boolean deleted, Optional<S> spec) {
+    record Item<S>(
+            String name, Map<String, String> labels, boolean deleted, Optional<S> spec, Map<String, Object> unknown) {
         Item {
             labels = Map.copyOf(labels);
         }
@@ -42,6 +44,7 @@ record AdmissionRequest<S>(
     boolean leavesSpecAlone() {
         return operation == Operation.UPDATE
                 && (object.map(Item::deleted).orElse(false)
-                        || object.flatMap(Item::spec).equals(before.flatMap(Item::spec)));
+                        || (object.flatMap(Item::spec).equals(before.flatMap(Item::spec))
+                                && object.map(Item::unknown).equals(before.map(Item::unknown))));
     }
 }

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.webhook;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +42,17 @@ record AdmissionReview<S>(
         }
     }
 
-    /** The object that is to be stored or deleted. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
+    /**
+     * The object that is to be stored or deleted.
+     *
+     * @param unknown fields that no object has
+     */
+    @JsonIgnoreProperties({"apiVersion", "status"})
     record ReviewedObject<S>(
             @Nullable String kind,
             @Nullable Metadata metadata,
-            @Nullable S spec) {}
+            @Nullable S spec,
+            @JsonAnySetter Map<String, Object> unknown) {}
 
     /** As much of {@code metadata} as counts. */
     @JsonIgnoreProperties(ignoreUnknown = true)

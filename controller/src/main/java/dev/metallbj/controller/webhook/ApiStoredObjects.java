@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
+import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
+import dev.metallbj.runtime.kubernetes.model.Node;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -64,6 +66,18 @@ final class ApiStoredObjects implements StoredObjects {
                     requireNonNullElse(each.getMetadata().getLabels(), Map.of()));
         }
         return labels;
+    }
+
+    @Override
+    public <T extends MetallbResource> List<T> bgp(Class<T> kind) throws UnavailableException {
+        return list(HasMetadata.getPlural(kind), kind, namespace);
+    }
+
+    @Override
+    public List<Map<String, String>> nodeLabels() throws UnavailableException {
+        return list("nodes", Node.class, "").stream()
+                .map(node -> requireNonNullElse(node.getMetadata().getLabels(), Map.<String, String>of()))
+                .toList();
     }
 
     private <T extends HasMetadata> List<T> list(String what, Class<T> type, String inNamespace)

@@ -169,7 +169,7 @@ record PoolDecider(
     }
 
     /** Empty when it cannot be used. */
-    private static Optional<Pool> parse(IPAddressPool pool) {
+    static Optional<Pool> parse(IPAddressPool pool) {
         return ConfigParser.parse(List.of(), pool) instanceof ParsedConfig.Valid valid
                 ? Optional.of(valid.config().pools().getFirst())
                 : Optional.empty();

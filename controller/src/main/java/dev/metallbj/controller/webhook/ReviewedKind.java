@@ -3,8 +3,7 @@ package dev.metallbj.controller.webhook;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.deser.std.NullifyingDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.controller.webhook.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
 import dev.metallbj.controller.webhook.AdmissionReview.Kind;
@@ -39,14 +38,8 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
     /** Characters of a value in a message. */
     private static final int LONGEST_VALUE = 100;
 
-    /** The spec of a kind that is only stored; may be anything. */
-    @JsonDeserialize(using = NullifyingDeserializer.class)
-    static final class Unread {
-        private Unread() {}
-    }
-
-    /** A kind whose spec is not looked at. */
-    static ReviewedKind<Unread> storedOnly(String name, String... versions) {
+    /** A kind that may have been stored without a schema, so that its spec may be anything. */
+    static ReviewedKind<JsonNode> untyped(String name, String... versions) {
         return new ReviewedKind<>(name, Set.of(versions), new TypeReference<>() {});
     }
 
@@ -134,7 +127,8 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 nameOf(metadata),
                 requireNonNullElse(metadata.labels(), Map.of()),
                 metadata.deletionTimestamp() != null,
-                Optional.ofNullable(object.spec())));
+                Optional.ofNullable(object.spec()),
+                object.unknown()));
     }
 
     // The API server makes up the rest of a generated name only after some versions of admission.

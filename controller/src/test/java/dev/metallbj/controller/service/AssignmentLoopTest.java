@@ -271,7 +271,7 @@ class AssignmentLoopTest {
         String words =
                 "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config is a configuration for"
                         + " MetalLB before 0.13, which is no longer read: create an IPAddressPool for each of its address-pools, and an"
-                        + " L2Advertisement to announce them, in the same namespace.";
+                        + " L2Advertisement or BGPAdvertisement to announce them, in the same namespace.";
         assertEquals(new AssignedCondition(false, "NoPools", words), services.condition(web));
         assertEquals(
                 List.of("web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + words),

@@ -13,15 +13,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which advertisements may be stored, what is said about them, and the kinds that are only stored. */
 class AdvertisementDeciderTest {
@@ -127,37 +124,6 @@ class AdvertisementDeciderTest {
         assertEquals(
                 List.of("L2Advertisement metallb-system/x was not compared with other objects: " + webhook.outage),
                 webhook.advertisement("x", "{}").warnings());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "v1beta1-bgpadvertisement,BGPAdvertisement,v1beta1",
-        "v1beta1-community,Community,v1beta1",
-        "v1beta1-bfdprofile,BFDProfile,v1beta1",
-        "v1beta1-bgppeer,BGPPeer,v1beta1",
-        "v1beta2-bgppeer,BGPPeer,v1beta2",
-    })
-    void whatIsOnlyStoredIsWarnedOf(String path, String kind, String version) {
-        Map<String, Object> object = Webhook.object(kind, "x", "shop", "anything");
-        Map<String, Object> request = new LinkedHashMap<>();
-        request.put("uid", "u-1");
-        request.put("kind", Map.of("group", "metallb.io", "version", version, "kind", kind));
-        request.put("operation", "CREATE");
-        request.put("namespace", "shop");
-        request.put("object", object);
-        Answer answer = webhook.post("/validate-metallb-io-" + path, Webhook.text(Webhook.review(request)));
-        assertTrue(answer.allowed(), answer::toString);
-        assertEquals(
-                List.of(kind
-                        + " shop/x is stored but has no effect: there is no BGP mode; announce addresses with an"
-                        + " L2Advertisement"),
-                answer.warnings());
-        request.put("operation", "DELETE");
-        request.put("object", null);
-        request.put("oldObject", object);
-        answer = webhook.post("/validate-metallb-io-" + path, Webhook.text(Webhook.review(request)));
-        assertTrue(answer.allowed(), answer::toString);
-        assertEquals(List.of(), answer.warnings());
     }
 
     /** As the chart renders it. */

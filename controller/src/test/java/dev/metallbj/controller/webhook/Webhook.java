@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,6 +47,8 @@ final class Webhook implements AutoCloseable {
     final Map<String, IPAddressPool> pools = new TreeMap<>();
     final Map<String, L2Advertisement> advertisements = new TreeMap<>();
     final Map<String, Map<String, String>> namespaces = new HashMap<>();
+    final Map<String, MetallbResource> bgp = new TreeMap<>();
+    final List<Map<String, String>> nodeLabels = new ArrayList<>();
     final List<Service> services = new ArrayList<>();
     final Map<IpAddress, String> nodes = new HashMap<>();
     /** Not empty = nothing can be read, for this reason. */
@@ -95,6 +98,21 @@ final class Webhook implements AutoCloseable {
         public Map<String, Map<String, String>> namespaces() throws UnavailableException {
             check();
             return namespaces;
+        }
+
+        @Override
+        public <T extends MetallbResource> List<T> bgp(Class<T> kind) throws UnavailableException {
+            check();
+            return bgp.values().stream()
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .toList();
+        }
+
+        @Override
+        public List<Map<String, String>> nodeLabels() throws UnavailableException {
+            check();
+            return nodeLabels;
         }
 
         private void check() throws UnavailableException {
@@ -147,6 +165,21 @@ final class Webhook implements AutoCloseable {
             advertisements.put(name, SERIALIZATION.convertValue(object, L2Advertisement.class));
         }
         return answer;
+    }
+
+    /** Applies an object of BGP in the operator's namespace; if allowed, it is stored. */
+    Answer bgp(Class<? extends MetallbResource> type, String name, String spec) {
+        String kind = type.getSimpleName();
+        Map<String, Object> object = object(kind, name, SYSTEM, json(spec));
+        Answer answer = review(path(kind), kind, object, asJson(bgp.get(kind + name)));
+        if (answer.allowed()) {
+            bgp.put(kind + name, SERIALIZATION.convertValue(object, type));
+        }
+        return answer;
+    }
+
+    static String path(String kind) {
+        return "/validate-metallb-io-v1beta1-" + kind.toLowerCase(Locale.ROOT);
     }
 
     /** A Service with one port and these addresses, as last seen. */

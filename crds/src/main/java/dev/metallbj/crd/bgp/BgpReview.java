@@ -21,7 +21,11 @@ import java.util.Optional;
 public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<String> warnings) {
     /** A problem on those nodes that both objects select. */
     public record Clash(ConfigProblem problem, List<LabelSelector> ownNodes, List<LabelSelector> otherNodes) {
-        public boolean isOn(Map<String, String> nodeLabels) {
+        boolean isEverywhere() {
+            return ownNodes.isEmpty() && otherNodes.isEmpty();
+        }
+
+        boolean isOn(Map<String, String> nodeLabels) {
             return LabelSelector.anyOrNone(ownNodes, nodeLabels) && LabelSelector.anyOrNone(otherNodes, nodeLabels);
         }
     }
@@ -77,11 +81,16 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         return from(fields, List.of());
     }
 
+    /** Whether the answer of {@link #problemsOn} depends on the nodes. */
+    public boolean needsNodes() {
+        return !clashes.stream().allMatch(Clash::isEverywhere);
+    }
+
     /** The problems, or else the clashes that arise on one of these nodes, given by their labels. */
     public List<ConfigProblem> problemsOn(Collection<Map<String, String>> nodes) {
         return problems.isEmpty()
                 ? clashes.stream()
-                        .filter(clash -> nodes.stream().anyMatch(clash::isOn))
+                        .filter(clash -> clash.isEverywhere() || nodes.stream().anyMatch(clash::isOn))
                         .map(Clash::problem)
                         .toList()
                 : problems;

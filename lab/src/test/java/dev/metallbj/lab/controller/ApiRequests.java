@@ -66,9 +66,14 @@ final class ApiRequests implements AutoCloseable {
         return post(namespace, kind, yaml, "&dryRun=All");
     }
 
+    /** In which a kind is stored. */
+    static String version(String kind) {
+        return kind.equals("BGPPeer") ? "v1beta2" : "v1beta1";
+    }
+
     private Answer post(String namespace, String kind, String yaml, String query)
             throws IOException, InterruptedException {
-        String version = kind.equals("BGPPeer") ? "v1beta2" : "v1beta1";
+        String version = version(kind);
         String plural = kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
         URI uri = URI.create(server + "/apis/metallb.io/" + version + "/namespaces/" + namespace + "/" + plural
                 + "?fieldManager=kubectl" + query);

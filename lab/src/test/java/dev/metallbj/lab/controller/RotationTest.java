@@ -62,7 +62,7 @@ class RotationTest {
             rules:
             - {apiGroups: [""], resources: [secrets], verbs: [create]}
             - {apiGroups: [""], resources: [secrets], resourceNames: [metallb-webhook-cert], verbs: [get, list, watch, patch]}
-            - {apiGroups: [metallb.io], resources: [ipaddresspools, l2advertisements], verbs: [list]}
+            - {apiGroups: [metallb.io], resources: [ipaddresspools, l2advertisements, bgppeers], verbs: [list]}
             ---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
@@ -147,6 +147,7 @@ class RotationTest {
         peer.setApiVersion("metallb.io/v1beta1");
         peer.setKind("BGPPeer");
         peer.setMetadata(new ObjectMetaBuilder().withName("tried").build());
+        peer.setAdditionalProperty("spec", Map.of("myASN", 64500, "peerASN", 64501, "peerAddress", "192.0.2.1"));
         try {
             client.genericKubernetesResources(peer.getApiVersion(), peer.getKind())
                     .inNamespace(SYSTEM)

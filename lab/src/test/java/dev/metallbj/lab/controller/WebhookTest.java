@@ -6,20 +6,27 @@ import static dev.metallbj.lab.controller.Registration.handshake;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
+import dev.metallbj.crd.bgp.BFDProfile;
+import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.lab.controller.ApiRequests.Answer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -65,7 +72,7 @@ class WebhookTest {
     }
 
     private static void removeConfiguration() {
-        for (String kind : List.of("IPAddressPool", "L2Advertisement")) {
+        for (String kind : List.of("IPAddressPool", "L2Advertisement", "BGPAdvertisement", "Community")) {
             cluster.client()
                     .genericKubernetesResources("metallb.io/v1beta1", kind)
                     .inNamespace(SYSTEM)
@@ -96,10 +103,60 @@ class WebhookTest {
                 spec: {nodeSelectors: [{matchLabels: {kubernetes.io/hostname: "*"}}]}
                 """);
         assertTrue(star.accepted() && star.warnings().size() == 1, star::toString);
-        Answer peer = requests.tryToCreate(
-                SYSTEM, "BGPPeer", "metadata: {name: router}\nspec: {myASN: 64500, peerASN: 64501}\n");
-        assertTrue(peer.accepted(), peer::toString);
-        assertTrue(peer.warnings().toString().contains("has no effect"), peer::toString);
+    }
+
+    @Test
+    void badBgpObjectsAreRefusedAtCreationAndAtChange() throws Exception {
+        run();
+        pool("routed", "198.51.100.0/24");
+        String peer = "myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, bfdProfile: good";
+        assertChecked("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
+        assertChecked("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
+        assertChecked("Community", "", "communities: [{name: a, value: b}]", "is not a community");
+        assertChecked("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
+        assertRefused("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
+        cluster.server()
+                .manifests()
+                .applyText("{apiVersion: v1, kind: Node, metadata: {name: edge, labels: {rack: a}}}", SYSTEM, Map.of());
+        assertRefused(
+                "BGPPeer",
+                "spec: {" + peer + ", nodeSelectors: [{matchLabels: {rack: a}}]}",
+                "the router of BGPPeer good");
+        cluster.client().nodes().withName("edge").delete();
+
+        var profile =
+                cluster.client().resources(BFDProfile.class).inNamespace(SYSTEM).withName("good");
+        String inUse =
+                assertThrows(KubernetesClientException.class, profile::delete).toString();
+        assertTrue(inUse.contains("is used by BGPPeer good"), inUse);
+        cluster.client()
+                .resources(BGPPeer.class)
+                .inNamespace(SYSTEM)
+                .withName("good")
+                .delete();
+        profile.delete();
+        assertNull(profile.get());
+    }
+
+    /** Leaves an object named {@code good}. */
+    private static void assertChecked(String kind, String fields, String badField, String words) throws Exception {
+        String bad = "spec: {" + badField + ", " + fields + "}";
+        assertRefused(kind, bad, words);
+        Answer good = requests.create(SYSTEM, kind, "metadata: {name: good}\nspec: {" + fields + "}");
+        assertTrue(good.accepted() && good.warnings().isEmpty(), good::toString);
+        var stored = cluster.client()
+                .genericKubernetesResources("metallb.io/" + ApiRequests.version(kind), kind)
+                .inNamespace(SYSTEM)
+                .withName("good");
+        String change = assertThrows(
+                        KubernetesClientException.class, () -> stored.patch(PatchContext.of(PatchType.JSON_MERGE), bad))
+                .toString();
+        assertTrue(change.contains(words), change);
+    }
+
+    private static void assertRefused(String kind, String yaml, String words) throws Exception {
+        Answer answer = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
+        assertTrue(answer.code() == 422 && answer.body().contains(words), answer::toString);
     }
 
     @Test
@@ -110,10 +167,12 @@ class WebhookTest {
                             apiVersion: metallb.io/%s
                             kind: BGPPeer
                             metadata: {name: from-%s}
-                            spec: {myASN: 64500, peerASN: 64501, keepaliveTime: 30s, weight: 0.5}
-                            """.formatted(version, version), SYSTEM, Map.of());
+                            spec: {myASN: 64500, peerASN: 64501, keepaliveTime: 30s, peerAddress: 192.0.2.1, peerPort: 1179, vrf: from-%s}
+                            """.formatted(version, version, version), SYSTEM, Map.of());
         }
-        Map<String, Object> spec = Map.of("myASN", 64500, "peerASN", 64501, "keepaliveTime", "30s", "weight", 0.5);
+        Map<String, Object> spec = new HashMap<>(
+                Map.of("myASN", 64500, "peerASN", 64501, "keepaliveTime", "30s", "peerAddress", "192.0.2.1"));
+        spec.putAll(Map.of("peerPort", 1179, "disableMP", false, "dualStackAddressFamily", false));
         for (String version : List.of("v1beta1", "v1beta2")) {
             var peers = cluster.client().genericKubernetesResources("metallb.io/" + version, "BGPPeer");
             // The cache of a version is filled when the first asks for it.
@@ -125,6 +184,7 @@ class WebhookTest {
             assertEquals(2, found.size());
             for (GenericKubernetesResource peer : found) {
                 assertEquals("metallb.io/" + version, peer.getApiVersion());
+                spec.put("vrf", peer.getMetadata().getName());
                 assertEquals(spec, peer.getAdditionalProperties().get("spec"));
             }
         }

@@ -9,14 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.config.bgp.BgpConfig;
+import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.crd.ServiceL2Status;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.BgpObjects;
+import dev.metallbj.crd.bgp.BgpParser;
+import dev.metallbj.crd.bgp.ParsedBgp;
 import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -25,9 +32,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +85,7 @@ class CrdApiServerTest {
                         "bfdprofiles",
                         "bgpadvertisements",
                         "bgppeers",
+                        "bgpsessionstates.frrk8s",
                         "communities",
                         "configurationstates",
                         "ipaddresspools",
@@ -242,7 +253,7 @@ class CrdApiServerTest {
                 "v1beta1 BFDProfile",
                 "v1beta1 ServiceBGPStatus"
             })
-    void storedOnlyKindsKeepEveryField(String versionAndKind) {
+    void kindsOfBgpKeepUnknownFields(String versionAndKind) {
         String[] parts = versionAndKind.split(" ");
         String body = "{spec: {myASN: 64500, peerAddress: 192.0.2.1, deep: {list: [{a: 1}, b]}}}";
         GenericKubernetesResource stored = create(parts[0], parts[1], name(), body);
@@ -254,9 +265,93 @@ class CrdApiServerTest {
                 .get());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    v1beta2 | BGPPeer          | {peerASN: 1}                     | spec.myASN: Required
+    v1beta2 | BGPPeer          | {myASN: 4294967296}              | spec.myASN
+    v1beta2 | BGPPeer          | {myASN: 1, dynamicASN: any}      | spec.dynamicASN
+    v1beta2 | BGPPeer          | {myASN: 1, connectTime: 1500ms}  | whole seconds
+    v1beta1 | BFDProfile       | {detectMultiplier: 1}            | spec.detectMultiplier
+    v1beta1 | BGPAdvertisement | {aggregationLength: 24, serviceSelectors: [{}]} | serviceSelectors need
+    """)
+    void theSchemasOfBgpRefuse(String version, String kind, String spec, String words) {
+        String refusal = assertThrows(
+                        KubernetesClientException.class, () -> create(version, kind, name(), "{spec: " + spec + "}"))
+                .toString();
+        assertTrue(refusal.contains(words), refusal);
+    }
+
+    @Test
+    void gracefulRestartCannotBeChanged() {
+        create(
+                "v1beta2",
+                "BGPPeer",
+                "graceful",
+                "{spec: {myASN: 4294967295, connectTime: 1m, enableGracefulRestart: true}}");
+        var peer = resources("v1beta2", "BGPPeer").withName("graceful");
+        String refusal = assertThrows(
+                        KubernetesClientException.class,
+                        () -> peer.patch(PatchContext.of(PatchType.JSON_MERGE), "spec: {enableGracefulRestart: false}"))
+                .toString();
+        assertTrue(refusal.contains("cannot be changed"), refusal);
+    }
+
+    /** The definition is first put back to what was released: no schema at all. */
+    @Test
+    void aPeerStoredWithoutASchemaStaysWholeAndIsNamed() {
+        var definition = client.apiextensions().v1().customResourceDefinitions().withName("bgppeers.metallb.io");
+        var versions = definition.require().getSpec().getVersions();
+        definition.patch(PatchContext.of(PatchType.JSON), """
+    [{"op": "replace", "path": "/spec/versions/1/schema/openAPIV3Schema",
+      "value": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}]""");
+        awaitPeersChecked(false);
+        GenericKubernetesResource stored = create("v1beta2", "BGPPeer", "unchecked", """
+    {beside: 1, spec: {myASN: "64500", peerAddress: {v4: 192.0.2.1}, peerPort: [{a: 1}], nodeSelectors: {rack: a},
+     passwordSecret: {name: a, key: b}, disableMP: 0, dualStackAddressFamily: "no", weight: 0.5}}""");
+        create("v1beta2", "BGPPeer", "right", "{spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.7}}");
+        definition.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                client.getKubernetesSerialization().asJson(Map.of("spec", Map.of("versions", versions))));
+        awaitPeersChecked(true);
+
+        var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
+        assertEquals(stored.getAdditionalProperties(), unchecked.require().getAdditionalProperties());
+        List<BGPPeer> peers =
+                client.resources(BGPPeer.class).inNamespace(NAMESPACE).list().getItems();
+        ParsedBgp parsed = BgpParser.parse(
+                new BgpObjects(peers, List.of(), List.of(), List.of(), Map.of()), List.of(), Map.of(), BgpConfig.EMPTY);
+        assertEquals(
+                List.of("right"),
+                parsed.config().peers().stream().map(Peer::name).toList());
+        assertEquals(
+                9,
+                parsed.problems().stream()
+                        .filter(problem -> problem.object().endsWith("/unchecked"))
+                        .count(),
+                parsed::toString);
+        unchecked.delete();
+        assertNull(unchecked.get());
+    }
+
+    /** A changed definition takes effect a moment later. */
+    private static void awaitPeersChecked(boolean checked) {
+        assertTrue(Await.until(Duration.ofSeconds(20), () -> {
+            try {
+                create("v1beta2", "BGPPeer", name(), "{spec: {myASN: text}}");
+                return !checked;
+            } catch (KubernetesClientException refused) {
+                return checked && refused.getCode() == 422;
+            }
+        }));
+    }
+
     @Test
     void aPeerOfTheOldVersionIsReadInTheNewOne() {
-        create("v1beta1", "BGPPeer", "old", "{spec: {peerAddress: 192.0.2.1, bfdProfile: x}}");
+        create(
+                "v1beta1",
+                "BGPPeer",
+                "old",
+                "{spec: {myASN: 64500, peerPort: 0, peerAddress: 192.0.2.1, bfdProfile: x}}");
         GenericKubernetesResource read =
                 resources("v1beta2", "BGPPeer").withName("old").require();
         assertEquals("metallb.io/v1beta2", read.getApiVersion());
