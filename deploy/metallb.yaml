@@ -77,9 +77,9 @@ spec:
   scope: Namespaced
   names:
     kind: BFDProfile
-    listKind: BFDProfileList
     plural: bfdprofiles
     singular: bfdprofile
+    listKind: BFDProfileList
   versions:
   - name: v1beta1
     served: true
@@ -101,8 +101,69 @@ spec:
       jsonPath: .spec.detectMultiplier
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: "Timers for BFD, which finds a dead path between node and router sooner than BGP does. BGPPeers name it."
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The timers.
+            type: object
+            properties:
+              detectMultiplier:
+                description: Packets missed in a row after which the router takes the node for dead. Without it 3.
+                type: integer
+                format: int64
+                maximum: 255
+                minimum: 2
+                x-kubernetes-preserve-unknown-fields: true
+              echoInterval:
+                description: "Accepted, and without effect."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+              echoMode:
+                description: "Accepted, but no echo packets are sent. Not for a peer that gets a pool with IPv6 addresses."
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              minimumTtl:
+                description: The lowest TTL that is accepted in a multi-hop session. Without it 254.
+                type: integer
+                format: int64
+                maximum: 254
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              passiveMode:
+                description: The node sends nothing before the router has.
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              receiveInterval:
+                description: "The shortest time between the router's packets, in milliseconds. Without it 300."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+              transmitInterval:
+                description: "The shortest time between the node's packets, in milliseconds. Without it 300."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
@@ -119,9 +180,9 @@ spec:
   scope: Namespaced
   names:
     kind: BGPAdvertisement
-    listKind: BGPAdvertisementList
     plural: bgpadvertisements
     singular: bgpadvertisement
+    listKind: BGPAdvertisementList
   versions:
   - name: v1beta1
     served: true
@@ -144,8 +205,220 @@ spec:
       priority: 10
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: "Announces the addresses of pools by BGP, and selects the nodes, routers and Services for that."
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: "What to announce, from where and to whom. Without it every node announces every pool to every router."
+            type: object
+            properties:
+              aggregationLength:
+                description: Prefix length of IPv4 routes. Not shorter than that of the largest block in each entry of the pools.
+                type: integer
+                format: int64
+                default: 32
+                maximum: 32
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              aggregationLengthV6:
+                description: Prefix length of IPv6 routes. Not shorter than that of the largest block in each entry of the pools.
+                type: integer
+                format: int64
+                default: 128
+                maximum: 128
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              communities:
+                description: "Communities of the routes: 64512:100, large:64512:1:2, a name from a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
+                type: array
+                items:
+                  type: string
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              ipAddressPoolSelectors:
+                description: "IPAddressPools to announce, by their labels. One matching selector is enough."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    matchExpressions:
+                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          key:
+                            description: The label's name.
+                            type: string
+                            x-kubernetes-preserve-unknown-fields: true
+                          operator:
+                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            type: string
+                            enum:
+                            - In
+                            - NotIn
+                            - Exists
+                            - DoesNotExist
+                            x-kubernetes-preserve-unknown-fields: true
+                          values:
+                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            type: array
+                            items:
+                              type: string
+                              x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - key
+                        - operator
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
+                    matchLabels:
+                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      type: object
+                      additionalProperties:
+                        type: string
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-map-type: atomic
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              ipAddressPools:
+                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. Without either, all pools."
+                type: array
+                items:
+                  type: string
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              localPref:
+                description: "The local preference, sent to iBGP peers only; the higher wins. Without it, or with 0, it is 100."
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              nodeSelectors:
+                description: "Nodes that announce, by their labels. One matching selector is enough; none means every node."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    matchExpressions:
+                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          key:
+                            description: The label's name.
+                            type: string
+                            x-kubernetes-preserve-unknown-fields: true
+                          operator:
+                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            type: string
+                            enum:
+                            - In
+                            - NotIn
+                            - Exists
+                            - DoesNotExist
+                            x-kubernetes-preserve-unknown-fields: true
+                          values:
+                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            type: array
+                            items:
+                              type: string
+                              x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - key
+                        - operator
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
+                    matchLabels:
+                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      type: object
+                      additionalProperties:
+                        type: string
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-map-type: atomic
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              peers:
+                description: Names of the BGPPeers to announce to. None means all.
+                type: array
+                items:
+                  type: string
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              serviceSelectors:
+                description: "Services to announce, by their labels. One matching selector is enough; none means every Service. Not together with aggregation."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    matchExpressions:
+                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          key:
+                            description: The label's name.
+                            type: string
+                            x-kubernetes-preserve-unknown-fields: true
+                          operator:
+                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            type: string
+                            enum:
+                            - In
+                            - NotIn
+                            - Exists
+                            - DoesNotExist
+                            x-kubernetes-preserve-unknown-fields: true
+                          values:
+                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            type: array
+                            items:
+                              type: string
+                              x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - key
+                        - operator
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
+                    matchLabels:
+                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      type: object
+                      additionalProperties:
+                        type: string
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-map-type: atomic
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - message: serviceSelectors need aggregationLength 32 and aggregationLengthV6 128
+              rule: '!has(self.serviceSelectors) || size(self.serviceSelectors) == 0 || (self.aggregationLength == 32 && self.aggregationLengthV6 == 128)'
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
@@ -162,9 +435,9 @@ spec:
   scope: Namespaced
   names:
     kind: BGPPeer
-    listKind: BGPPeerList
     plural: bgppeers
     singular: bgppeer
+    listKind: BGPPeerList
   conversion:
     strategy: Webhook
     webhook:
@@ -179,6 +452,8 @@ spec:
   - name: v1beta1
     served: true
     storage: false
+    deprecated: true
+    deprecationWarning: metallb.io/v1beta1 BGPPeer is deprecated; use metallb.io/v1beta2
     subresources:
       status: {}
     additionalPrinterColumns:
@@ -196,8 +471,189 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: A router that the nodes announce addresses to by BGP.
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: "The router, and how the nodes talk to it."
+            type: object
+            properties:
+              bfdProfile:
+                description: Name of a BFDProfile. Without it the session has no BFD.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              connectTime:
+                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                type: string
+                x-kubernetes-validations:
+                - message: "connectTime must be whole seconds, 1s to 65535s"
+                  rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
+                x-kubernetes-preserve-unknown-fields: true
+              disableMP:
+                description: Deprecated and without effect; see dualStackAddressFamily.
+                type: boolean
+                default: false
+                x-kubernetes-preserve-unknown-fields: true
+              dualStackAddressFamily:
+                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                type: boolean
+                default: false
+                x-kubernetes-preserve-unknown-fields: true
+              dynamicASN:
+                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                type: string
+                enum:
+                - internal
+                - external
+                x-kubernetes-preserve-unknown-fields: true
+              ebgpMultiHop:
+                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              enableGracefulRestart:
+                description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
+                type: boolean
+                x-kubernetes-validations:
+                - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              holdTime:
+                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              interface:
+                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              keepaliveTime:
+                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              localASN:
+                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              myASN:
+                description: The AS number of the nodes; not 0.
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              nodeSelectors:
+                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    matchExpressions:
+                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          key:
+                            description: The label's name.
+                            type: string
+                            x-kubernetes-preserve-unknown-fields: true
+                          operator:
+                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            type: string
+                            enum:
+                            - In
+                            - NotIn
+                            - Exists
+                            - DoesNotExist
+                            x-kubernetes-preserve-unknown-fields: true
+                          values:
+                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            type: array
+                            items:
+                              type: string
+                              x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - key
+                        - operator
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
+                    matchLabels:
+                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      type: object
+                      additionalProperties:
+                        type: string
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-map-type: atomic
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              password:
+                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              passwordSecret:
+                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                type: object
+                properties:
+                  name:
+                    description: The Secret's name.
+                    type: string
+                    x-kubernetes-preserve-unknown-fields: true
+                  namespace:
+                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    type: string
+                    x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              peerASN:
+                description: The AS number of the router. Set either this or dynamicASN.
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              peerAddress:
+                description: The router's IPv4 or IPv6 address. Set either this or interface.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              peerPort:
+                description: The router's TCP port.
+                type: integer
+                format: int64
+                maximum: 16384
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              routerID:
+                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              sourceAddress:
+                description: The address to connect from. It must exist on every selected node.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              vrf:
+                description: The node's VRF device that the session and BFD use.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+            required:
+            - myASN
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
   - name: v1beta2
     served: true
@@ -219,9 +675,269 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: A router that the nodes announce addresses to by BGP.
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: "The router, and how the nodes talk to it."
+            type: object
+            properties:
+              bfdProfile:
+                description: Name of a BFDProfile. Without it the session has no BFD.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              connectTime:
+                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                type: string
+                x-kubernetes-validations:
+                - message: "connectTime must be whole seconds, 1s to 65535s"
+                  rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
+                x-kubernetes-preserve-unknown-fields: true
+              disableMP:
+                description: Deprecated and without effect; see dualStackAddressFamily.
+                type: boolean
+                default: false
+                x-kubernetes-preserve-unknown-fields: true
+              dualStackAddressFamily:
+                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                type: boolean
+                default: false
+                x-kubernetes-preserve-unknown-fields: true
+              dynamicASN:
+                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                type: string
+                enum:
+                - internal
+                - external
+                x-kubernetes-preserve-unknown-fields: true
+              ebgpMultiHop:
+                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              enableGracefulRestart:
+                description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
+                type: boolean
+                x-kubernetes-validations:
+                - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              holdTime:
+                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              interface:
+                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              keepaliveTime:
+                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              localASN:
+                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              myASN:
+                description: The AS number of the nodes; not 0.
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              nodeSelectors:
+                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                type: array
+                items:
+                  type: object
+                  properties:
+                    matchExpressions:
+                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          key:
+                            description: The label's name.
+                            type: string
+                            x-kubernetes-preserve-unknown-fields: true
+                          operator:
+                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            type: string
+                            enum:
+                            - In
+                            - NotIn
+                            - Exists
+                            - DoesNotExist
+                            x-kubernetes-preserve-unknown-fields: true
+                          values:
+                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            type: array
+                            items:
+                              type: string
+                              x-kubernetes-preserve-unknown-fields: true
+                            x-kubernetes-list-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - key
+                        - operator
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-list-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
+                    matchLabels:
+                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      type: object
+                      additionalProperties:
+                        type: string
+                        x-kubernetes-preserve-unknown-fields: true
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-map-type: atomic
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              password:
+                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              passwordSecret:
+                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                type: object
+                properties:
+                  name:
+                    description: The Secret's name.
+                    type: string
+                    x-kubernetes-preserve-unknown-fields: true
+                  namespace:
+                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    type: string
+                    x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              peerASN:
+                description: The AS number of the router. Set either this or dynamicASN.
+                type: integer
+                format: int64
+                maximum: 4294967295
+                minimum: 0
+                x-kubernetes-preserve-unknown-fields: true
+              peerAddress:
+                description: The router's IPv4 or IPv6 address. Set either this or interface.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              peerPort:
+                description: The router's TCP port.
+                type: integer
+                format: int64
+                default: 179
+                maximum: 16384
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              routerID:
+                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              sourceAddress:
+                description: The address to connect from. It must exist on every selected node.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+              vrf:
+                description: The node's VRF device that the session and BFD use.
+                type: string
+                x-kubernetes-preserve-unknown-fields: true
+            required:
+            - myASN
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
+---
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    app.kubernetes.io/name: metallb
+    app.kubernetes.io/instance: metallb
+    app.kubernetes.io/version: "0.1.0"
+  name: bgpsessionstates.frrk8s.metallb.io
+spec:
+  group: frrk8s.metallb.io
+  scope: Namespaced
+  names:
+    kind: BGPSessionState
+    plural: bgpsessionstates
+    singular: bgpsessionstate
+    listKind: BGPSessionStateList
+  versions:
+  - name: v1beta1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Node
+      type: string
+      jsonPath: .status.node
+    - name: Peer
+      type: string
+      jsonPath: .status.peer
+    - name: VRF
+      type: string
+      jsonPath: .status.vrf
+    - name: BGP
+      type: string
+      jsonPath: .status.bgpStatus
+    - name: BFD
+      type: string
+      jsonPath: .status.bfdStatus
+    - name: Reason
+      type: string
+      jsonPath: .metadata.annotations.metallb\.io/reason
+    schema:
+      openAPIV3Schema:
+        description: The state of the BGP session between one node and one router. Written by the speaker on that node.
+        type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Not used; may be left out.
+            type: object
+          status:
+            description: The session.
+            type: object
+            properties:
+              bfdStatus:
+                description: "Up, Down, or N/A without a BFDProfile."
+                type: string
+              bgpStatus:
+                description: "Idle, Connect, Active, OpenSent, OpenConfirm or Established."
+                type: string
+              node:
+                description: The node's name.
+                type: string
+              peer:
+                description: "The router: an IPv4 address, an IPv6 address written out with - for :, or the interface of an unnumbered session."
+                type: string
+              vrf:
+                description: The VRF; none means the default one.
+                type: string
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
 apiVersion: apiextensions.k8s.io/v1
@@ -237,9 +953,9 @@ spec:
   scope: Namespaced
   names:
     kind: Community
-    listKind: CommunityList
     plural: communities
     singular: community
+    listKind: CommunityList
   versions:
   - name: v1beta1
     served: true
@@ -248,8 +964,42 @@ spec:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: "Names for BGP communities, for use in BGPAdvertisements."
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The names.
+            type: object
+            properties:
+              communities:
+                description: Each name may be defined once in the namespace.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      description: What BGPAdvertisements call the community.
+                      type: string
+                      x-kubernetes-preserve-unknown-fields: true
+                    value:
+                      description: "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as large:64512:1:2."
+                      type: string
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
@@ -823,9 +1573,9 @@ spec:
   scope: Namespaced
   names:
     kind: ServiceBGPStatus
-    listKind: ServiceBGPStatusList
     plural: servicebgpstatuses
     singular: servicebgpstatus
+    listKind: ServiceBGPStatusList
   versions:
   - name: v1beta1
     served: true
@@ -844,8 +1594,54 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: The routers that one node announces a Service to. Written by the speaker on that node.
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Not used; may be left out.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Where the Service is announced.
+            type: object
+            properties:
+              node:
+                description: The node that announces the Service.
+                type: string
+                x-kubernetes-validations:
+                - message: node cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              peers:
+                description: "Names of the BGPPeers that the routes are meant for, whether the session is up or not."
+                type: array
+                items:
+                  type: string
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              serviceName:
+                description: The Service's name.
+                type: string
+                x-kubernetes-validations:
+                - message: serviceName cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              serviceNamespace:
+                description: The Service's namespace.
+                type: string
+                x-kubernetes-validations:
+                - message: serviceNamespace cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
@@ -1035,8 +1831,14 @@ rules:
   resources: [configurationstates/status]
   verbs: [patch]
 - apiGroups: [metallb.io]
-  resources: [servicel2statuses]
+  resources: [servicel2statuses, servicebgpstatuses, bgppeers, bgpadvertisements]
   verbs: [list, watch]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates]
+  verbs: [list, watch]
+- apiGroups: [metallb.io]
+  resources: [bgppeers, bgpadvertisements, communities]
+  verbs: [list]
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get, list, watch, create, patch]
@@ -1104,6 +1906,25 @@ rules:
   verbs: [list, watch, create]
 - apiGroups: [metallb.io]
   resources: [configurationstates/status]
+  verbs: [patch]
+- apiGroups: [metallb.io]
+  resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
+  verbs: [list, watch]
+# The passwords of BGPPeers, whose names are not known here.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [list, watch]
+- apiGroups: [metallb.io]
+  resources: [servicebgpstatuses]
+  verbs: [list, watch, create, patch, delete]
+- apiGroups: [metallb.io]
+  resources: [servicebgpstatuses/status]
+  verbs: [patch]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates]
+  verbs: [list, watch, create, patch, delete]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates/status]
   verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -1533,7 +2354,7 @@ webhooks:
     resources: [bgppeers]
     scope: Namespaced
   sideEffects: None
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - name: bgpadvertisementvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]
   clientConfig:
@@ -1550,7 +2371,7 @@ webhooks:
     resources: [bgpadvertisements]
     scope: Namespaced
   sideEffects: None
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - name: communityvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]
   clientConfig:
@@ -1567,7 +2388,7 @@ webhooks:
     resources: [communities]
     scope: Namespaced
   sideEffects: None
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 - name: bfdprofilevalidationwebhook.metallb.io
   admissionReviewVersions: [v1]
   clientConfig:
@@ -1584,7 +2405,7 @@ webhooks:
     resources: [bfdprofiles]
     scope: Namespaced
   sideEffects: None
-  timeoutSeconds: 5
+  timeoutSeconds: 10
 # Only warns of the Services that will move. Never in the way: an uninstallation deletes the controller before the pools.
 - name: ipaddresspooldeletionwebhook.metallb.io
   admissionReviewVersions: [v1]
@@ -1600,6 +2421,24 @@ webhooks:
     apiVersions: [v1beta1]
     operations: [DELETE]
     resources: [ipaddresspools]
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+# Refuses while a BGPPeer names the profile; without a controller it is not in the way either.
+- name: bfdprofiledeletionwebhook.metallb.io
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service:
+      name: metallb-webhook-service
+      namespace: metallb-system
+      path: /validate-metallb-io-v1beta1-bfdprofile
+      port: 443
+  failurePolicy: Ignore
+  rules:
+  - apiGroups: [metallb.io]
+    apiVersions: [v1beta1]
+    operations: [DELETE]
+    resources: [bfdprofiles]
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5

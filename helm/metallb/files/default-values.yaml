@@ -89,6 +89,12 @@ speaker:
   ignoreExcludeLB: false
   wanConfig: false
   standIn: 2m
+  bgp:
+    # false: BGPPeers and the other BGP objects are ignored.
+    enabled: true
+    cordon: deprefer
+    drainTime: 2s
+    localDelay: 0s
   # Empty: <full name>-memberlist.
   secretName: ""
   image: {}
@@ -131,6 +137,8 @@ speaker:
 
 crds:
   enabled: true
+  # false: an installation of frr-k8s brings the definition of BGPSessionState.
+  bgpSessionState: true
   # Ignore: while no controller answers, objects are stored without validation, and the controller reports what is wrong later.
   validationFailurePolicy: Ignore
 
@@ -203,6 +211,10 @@ prometheus:
         labels:
           severity: critical
       excludePools: ""
+    bgpSessionDown:
+      enabled: true
+      labels:
+        severity: critical
     servicesPending:
       enabled: true
       labels:

@@ -55,6 +55,7 @@ controller.tlsMinVersion: used
 controller.tolerations: used
 controller.webhookMode: used
 crds: group
+crds.bgpSessionState: used
 crds.enabled: used
 crds.validationFailurePolicy: used
 existingConfigMap: used
@@ -106,7 +107,9 @@ prometheus.prometheusRule.addressPoolUsage.enabled: used
 prometheus.prometheusRule.addressPoolUsage.excludePools: used
 prometheus.prometheusRule.addressPoolUsage.thresholds: used
 prometheus.prometheusRule.annotations: used
-prometheus.prometheusRule.bgpSessionDown: none
+prometheus.prometheusRule.bgpSessionDown: group
+prometheus.prometheusRule.bgpSessionDown.enabled: used
+prometheus.prometheusRule.bgpSessionDown.labels: used
 prometheus.prometheusRule.configNotLoaded: group
 prometheus.prometheusRule.configNotLoaded.enabled: used
 prometheus.prometheusRule.configNotLoaded.labels: used
@@ -153,6 +156,11 @@ rbac: group
 rbac.create: used
 speaker: group
 speaker.affinity: used
+speaker.bgp: group
+speaker.bgp.cordon: used
+speaker.bgp.drainTime: used
+speaker.bgp.enabled: used
+speaker.bgp.localDelay: used
 speaker.bgpDebounceTimeout: none
 speaker.command: used
 speaker.enabled: used

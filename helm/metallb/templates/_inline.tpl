@@ -1,6 +1,6 @@
 {{/*
 The configuration that MetalLB had in a ConfigMap before 0.13, as objects; nothing if it has no pools. Takes {root, key, config}: what was in the ConfigMap, or its text,
-or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with an L2Advertisement of the same name.
+or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with an L2Advertisement of the same name, or with its BGPAdvertisements.
 */}}
 {{- define "metallb.inlineObjects" -}}
 {{- $config := kindIs "string" .config | ternary (toString .config | fromYaml) .config -}}
@@ -8,7 +8,7 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- $config = kindIs "string" . | ternary (toString . | fromYaml) . -}}
 {{- end -}}
 {{- with $config.Error -}}{{- fail (printf "%s is not read: pools are custom resources now. It cannot be converted, because it is not YAML: %s" $.key .) -}}{{- end -}}
-{{- $documents := list -}}
+{{- $objects := list -}}
 {{- $names := dict -}}
 {{- $pools := index $config "address-pools" | default list -}}
 {{- range $index, $pool := kindIs "map" $pools | ternary (list $pools) $pools -}}
@@ -22,19 +22,69 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- if eq (index $pool "auto-assign" | toString) "false" -}}{{- $_ := set $spec "autoAssign" false -}}{{- end -}}
 {{- if eq (index $pool "avoid-buggy-ips" | toString) "true" -}}{{- $_ := set $spec "avoidBuggyIPs" true -}}{{- end -}}
 {{- $renamed := printf "# Its name was %q, which is not valid for an object. Services that request it by annotation need the new name." $old -}}
-{{- $routed := "# The pool had the protocol bgp. There is no BGP mode: this announces it by ARP and neighbour discovery, for which\n# its addresses have to be in the nodes' own subnet." -}}
-{{- range $object := list
-      (dict "kind" "IPAddressPool" "spec" $spec "remark" (eq $name $old | ternary "" $renamed))
-      (dict "kind" "L2Advertisement" "spec" (dict "ipAddressPools" (list $name)) "remark" (eq (toString $pool.protocol | lower) "bgp" | ternary $routed "")) -}}
-{{- $metadata := dict "name" $name "namespace" $.root.Release.Namespace -}}
-{{- $yaml := dict "apiVersion" "metallb.io/v1beta1" "kind" $object.kind "metadata" $metadata "spec" $object.spec | toYaml -}}
-{{- $documents = append $documents (list $object.remark $yaml | compact | join "\n") -}}
+{{- $objects = append $objects (dict "kind" "IPAddressPool" "name" $name "spec" $spec "remark" (eq $name $old | ternary "" $renamed)) -}}
+{{- $ofPool := dict "ipAddressPools" (list $name) -}}
+{{- if eq (toString $pool.protocol | lower) "bgp" -}}
+{{- range $number, $fields := include "metallb.inlineEntries" (index $pool "bgp-advertisements") | fromJsonArray | default (list dict) -}}
+{{- $objects = append $objects (dict "kind" "BGPAdvertisement" "name" (printf "%s-%d" $name (add1 $number)) "spec" (merge $fields $ofPool)) -}}
+{{- end -}}
+{{- else -}}
+{{- $objects = append $objects (dict "kind" "L2Advertisement" "name" $name "spec" $ofPool) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
-{{- $others := keys (omit $config "address-pools") | sortAlpha | join ", " -}}
-{{- if and $documents $others -}}
-{{- $documents = append $documents (printf "# Left out, because it is for BGP or unknown: %s" $others) -}}
+{{- if $objects -}}
+{{- $documents := list -}}
+{{- range concat $objects (include "metallb.inlineBgp" $config | fromJsonArray) -}}
+{{- $metadata := dict "name" .name "namespace" $.root.Release.Namespace -}}
+{{- $version := eq .kind "BGPPeer" | ternary "metallb.io/v1beta2" "metallb.io/v1beta1" -}}
+{{- $yaml := dict "apiVersion" $version "kind" .kind "metadata" $metadata "spec" .spec | toYaml -}}
+{{- $documents = append $documents (list .remark $yaml | compact | join "\n") -}}
+{{- end -}}
+{{- with keys (omit $config "address-pools" "peers" "bfd-profiles" "bgp-communities") | sortAlpha | join ", " -}}
+{{- $documents = append $documents (printf "# Left out, because it is unknown: %s" .) -}}
 {{- end -}}
 {{- join "\n---\n" $documents -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Peers, profiles and names of communities of such a configuration, as a JSON list of {kind, name, spec, remark}. Passwords are not printed. */}}
+{{- define "metallb.inlineBgp" -}}
+{{- $objects := list -}}
+{{- range $index, $spec := include "metallb.inlineEntries" .peers | fromJsonArray -}}
+{{- $name := printf "peer-%d" (add1 $index) -}}
+{{- $remark := "" -}}
+{{- with $spec.nodeSelectors -}}{{- $_ := set $spec "nodeSelectors" (include "metallb.inlineEntries" . | fromJsonArray) -}}{{- end -}}
+{{- if $spec.password -}}
+{{- $_ := set $spec "passwordSecret" (dict "name" $name) -}}
+{{- $remark = printf "# It has a password. In its namespace: kubectl create secret generic %s --type=kubernetes.io/basic-auth --from-literal=password=..." $name -}}
+{{- end -}}
+{{- $objects = append $objects (dict "kind" "BGPPeer" "name" $name "spec" (omit $spec "password") "remark" $remark) -}}
+{{- end -}}
+{{- range include "metallb.inlineEntries" (index . "bfd-profiles") | fromJsonArray -}}
+{{- $objects = append $objects (dict "kind" "BFDProfile" "name" .name "spec" (omit . "name")) -}}
+{{- end -}}
+{{- $communities := index . "bgp-communities" -}}
+{{- if and $communities (kindIs "map" $communities) -}}
+{{- $aliases := list -}}
+{{- range $name, $value := $communities -}}{{- $aliases = append $aliases (dict "name" $name "value" $value) -}}{{- end -}}
+{{- $objects = append $objects (dict "kind" "Community" "name" "communities" "spec" (dict "communities" $aliases)) -}}
+{{- end -}}
+{{- toJson $objects -}}
+{{- end -}}
+
+{{/* The maps of a list, or a single one, as a JSON list with their keys as the custom resources spell them. */}}
+{{- define "metallb.inlineEntries" -}}
+{{- $irregular := dict "my-asn" "myASN" "peer-asn" "peerASN" "router-id" "routerID" "ebgp-multihop" "ebgpMultiHop" "localpref" "localPref" -}}
+{{- $entries := list -}}
+{{- range kindIs "slice" . | ternary . (list .) -}}
+{{- if kindIs "map" . -}}
+{{- $entry := dict -}}
+{{- range $key, $value := . -}}
+{{- $_ := set $entry (get $irregular $key | default ($key | replace "-" " " | title | nospace | untitle)) $value -}}
+{{- end -}}
+{{- $entries = append $entries $entry -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $entries -}}
 {{- end -}}

@@ -6,8 +6,10 @@
 {{- if and (contains "bgppeers" $path) (include "metallb.webhooks" $) }}
 {{- $definition = $definition | replace "\n  versions:\n" (printf "\n  %s\n  versions:\n" (include "metallb.conversion" $ | trim | nindent 2 | trim)) }}
 {{- end }}
+{{- if or (not (contains "bgpsessionstates" $path)) (include "metallb.definesSessionState" $) }}
 ---
 {{ $definition }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- /* As MetalLB has it. No apply can turn its webhook into "strategy: None": what its controller has written there stays, and is refused then. */}}

@@ -8,6 +8,7 @@ one for 75 percent in the file.
       "MetalLBStaleConfig" "staleConfig"
       "MetalLBConfigNotLoaded" "configNotLoaded"
       "MetalLBAddressPoolExhausted" "addressPoolExhausted"
+      "MetalLBBGPSessionDown" "bgpSessionDown"
       "MetalLBServicesPending" "servicesPending"
       "MetalLBAddressConflict" "addressConflict"
       "MetalLBSplitBrainAvoided" "splitBrainAvoided"

@@ -72,8 +72,16 @@ rules:
   verbs: [patch]
 {{- if include "metallb.hasStatusPage" . }}
 - apiGroups: [metallb.io]
-  resources: [servicel2statuses]
+  resources: [servicel2statuses, servicebgpstatuses, bgppeers, bgpadvertisements]
   verbs: [list, watch]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates]
+  verbs: [list, watch]
+{{- end }}
+{{- if include "metallb.webhooks" . }}
+- apiGroups: [metallb.io]
+  resources: [bgppeers, bgpadvertisements, communities]
+  verbs: [list]
 {{- end }}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -209,6 +217,27 @@ rules:
 - apiGroups: [metallb.io]
   resources: [configurationstates/status]
   verbs: [patch]
+{{- if include "metallb.speaksBgp" . }}
+- apiGroups: [metallb.io]
+  resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
+  verbs: [list, watch]
+# The passwords of BGPPeers, whose names are not known here.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [list, watch]
+- apiGroups: [metallb.io]
+  resources: [servicebgpstatuses]
+  verbs: [list, watch, create, patch, delete]
+- apiGroups: [metallb.io]
+  resources: [servicebgpstatuses/status]
+  verbs: [patch]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates]
+  verbs: [list, watch, create, patch, delete]
+- apiGroups: [frrk8s.metallb.io]
+  resources: [bgpsessionstates/status]
+  verbs: [patch]
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -66,6 +66,20 @@ spec:
         {{- if not (has $standIn (list "2m" "" "<nil>")) }}
         - --stand-in={{ $standIn }}
         {{- end }}
+        {{- with .Values.speaker.bgp }}
+        {{- if not .enabled }}
+        - --bgp=false
+        {{- end }}
+        {{- if not (has .cordon (list "deprefer" "")) }}
+        - --bgp-cordon={{ .cordon }}
+        {{- end }}
+        {{- if not (has .drainTime (list "2s" "")) }}
+        - --bgp-drain-time={{ .drainTime }}
+        {{- end }}
+        {{- if not (has .localDelay (list "0s" "0" "")) }}
+        - --bgp-local-delay={{ .localDelay }}
+        {{- end }}
+        {{- end }}
         {{- range .Values.speaker.extraArgs }}
         - {{ . | quote }}
         {{- end }}

@@ -14,6 +14,9 @@ webhooks:
 # Only warns of the Services that will move. Never in the way: an uninstallation deletes the controller before the pools.
 - name: ipaddresspooldeletionwebhook.metallb.io
   {{- include "metallb.webhook" (dict "root" . "name" "ipaddresspool" "resource" "ipaddresspools" "version" "v1beta1" "operations" "[DELETE]" "policy" "Ignore" "timeout" 5) | trim | nindent 2 }}
+# Refuses while a BGPPeer names the profile; without a controller it is not in the way either.
+- name: bfdprofiledeletionwebhook.metallb.io
+  {{- include "metallb.webhook" (dict "root" . "name" "bfdprofile" "resource" "bfdprofiles" "version" "v1beta1" "operations" "[DELETE]" "policy" "Ignore" "timeout" 5) | trim | nindent 2 }}
 ---
 apiVersion: v1
 kind: Service
@@ -46,16 +49,15 @@ metadata:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: controller
 {{- end }}
-{{- /* Pools and advertisements are checked in every namespace: one outside of the controller's is refused, with the right one named.
-For kinds that are only stored nothing is refused; the answer is a warning that nothing acts on them.
+{{- /* Objects are checked in every namespace: one outside of the controller's is refused, with the right one named.
 The names are those in MetalLB's manifests: a webhook of another name would be left beside these when they are applied over it. */}}
 {{- define "metallb.webhookTable" }}
 - {name: ipaddresspool, resource: ipaddresspools, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
 - {name: l2advertisement, resource: l2advertisements, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
-- {name: bgppeer, title: bgppeers, resource: bgppeers, version: v1beta2, policy: Ignore, timeout: 5}
-- {name: bgpadvertisement, resource: bgpadvertisements, version: v1beta1, policy: Ignore, timeout: 5}
-- {name: community, resource: communities, version: v1beta1, policy: Ignore, timeout: 5}
-- {name: bfdprofile, resource: bfdprofiles, version: v1beta1, policy: Ignore, timeout: 5}
+- {name: bgppeer, title: bgppeers, resource: bgppeers, version: v1beta2, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
+- {name: bgpadvertisement, resource: bgpadvertisements, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
+- {name: community, resource: communities, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
+- {name: bfdprofile, resource: bfdprofiles, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
 {{- end }}
 {{- define "metallb.webhook" }}
 admissionReviewVersions: [v1]

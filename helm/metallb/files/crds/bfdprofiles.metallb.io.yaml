@@ -8,9 +8,9 @@ spec:
   scope: Namespaced
   names:
     kind: BFDProfile
-    listKind: BFDProfileList
     plural: bfdprofiles
     singular: bfdprofile
+    listKind: BFDProfileList
   versions:
   - name: v1beta1
     served: true
@@ -32,6 +32,67 @@ spec:
       jsonPath: .spec.detectMultiplier
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: "Timers for BFD, which finds a dead path between node and router sooner than BGP does. BGPPeers name it."
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The timers.
+            type: object
+            properties:
+              detectMultiplier:
+                description: Packets missed in a row after which the router takes the node for dead. Without it 3.
+                type: integer
+                format: int64
+                maximum: 255
+                minimum: 2
+                x-kubernetes-preserve-unknown-fields: true
+              echoInterval:
+                description: "Accepted, and without effect."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+              echoMode:
+                description: "Accepted, but no echo packets are sent. Not for a peer that gets a pool with IPv6 addresses."
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              minimumTtl:
+                description: The lowest TTL that is accepted in a multi-hop session. Without it 254.
+                type: integer
+                format: int64
+                maximum: 254
+                minimum: 1
+                x-kubernetes-preserve-unknown-fields: true
+              passiveMode:
+                description: The node sends nothing before the router has.
+                type: boolean
+                x-kubernetes-preserve-unknown-fields: true
+              receiveInterval:
+                description: "The shortest time between the router's packets, in milliseconds. Without it 300."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+              transmitInterval:
+                description: "The shortest time between the node's packets, in milliseconds. Without it 300."
+                type: integer
+                format: int64
+                maximum: 60000
+                minimum: 10
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true

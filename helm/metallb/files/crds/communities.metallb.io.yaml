@@ -8,9 +8,9 @@ spec:
   scope: Namespaced
   names:
     kind: Community
-    listKind: CommunityList
     plural: communities
     singular: community
+    listKind: CommunityList
   versions:
   - name: v1beta1
     served: true
@@ -19,6 +19,40 @@ spec:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: "Names for BGP communities, for use in BGPAdvertisements."
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: The names.
+            type: object
+            properties:
+              communities:
+                description: Each name may be defined once in the namespace.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    name:
+                      description: What BGPAdvertisements call the community.
+                      type: string
+                      x-kubernetes-preserve-unknown-fields: true
+                    value:
+                      description: "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as large:64512:1:2."
+                      type: string
+                      x-kubernetes-preserve-unknown-fields: true
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Not used.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true

@@ -8,9 +8,9 @@ spec:
   scope: Namespaced
   names:
     kind: ServiceBGPStatus
-    listKind: ServiceBGPStatusList
     plural: servicebgpstatuses
     singular: servicebgpstatus
+    listKind: ServiceBGPStatusList
   versions:
   - name: v1beta1
     served: true
@@ -29,6 +29,52 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: "Kept as it is, and not acted on: this program announces in layer 2 only."
+        description: The routers that one node announces a Service to. Written by the speaker on that node.
         type: object
+        properties:
+          apiVersion:
+            description: The API group and version of this object.
+            type: string
+          kind:
+            description: The kind of this object.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Not used; may be left out.
+            type: object
+            x-kubernetes-preserve-unknown-fields: true
+          status:
+            description: Where the Service is announced.
+            type: object
+            properties:
+              node:
+                description: The node that announces the Service.
+                type: string
+                x-kubernetes-validations:
+                - message: node cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              peers:
+                description: "Names of the BGPPeers that the routes are meant for, whether the session is up or not."
+                type: array
+                items:
+                  type: string
+                  x-kubernetes-preserve-unknown-fields: true
+                x-kubernetes-preserve-unknown-fields: true
+              serviceName:
+                description: The Service's name.
+                type: string
+                x-kubernetes-validations:
+                - message: serviceName cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+              serviceNamespace:
+                description: The Service's namespace.
+                type: string
+                x-kubernetes-validations:
+                - message: serviceNamespace cannot be changed
+                  rule: self == oldSelf
+                x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true

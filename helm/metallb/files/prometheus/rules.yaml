@@ -1,5 +1,5 @@
 # The alerts, as promtool and Prometheus read them; the PrometheusRule of the chart is made from this file and from the values below
-# prometheus.prometheusRule. Their names down to MetalLBAddressPoolUsage95Percent are MetalLB's.
+# prometheus.prometheusRule. Their names down to MetalLBBGPSessionDown are MetalLB's.
 groups:
 - name: metallb.rules
   rules:
@@ -51,6 +51,14 @@ groups:
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 95% full'
       message: '{{ $value | printf "%.0f" }}% of the addresses of the pool {{ $labels.pool }} are in use.'
+  - alert: MetalLBBGPSessionDown
+    expr: metallb_bgp_session_up == 0
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      summary: 'A BGP session to {{ $labels.peer }} is down'
+      message: '{{ $labels.pod }} has had no BGP session to {{ $labels.peer }} for more than a minute. Why, and what to change: kubectl get bgpsessionstates -A'
   - alert: MetalLBServicesPending
     expr: metallb_controller_services_pending{reason!="secondFamilyMissing"} > 0
     for: 10m

@@ -160,3 +160,21 @@ tests:
       exp_annotations:
         summary: No speaker is scraped
         message: 'No speaker has been scraped for more than five minutes. If none runs, nothing is announced: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'
+
+- name: a BGP session stays down; one that comes back at once is no alert
+  interval: 30s
+  input_series:
+  - series: metallb_bgp_session_up{pod="speaker-1", peer="192.0.2.1:179"}
+    values: 1 1 0 0 0 0 0 1 1
+  - series: metallb_bgp_session_up{pod="speaker-2", peer="192.0.2.1:179"}
+    values: 1 1 1 1 1 1 0 1 1
+  alert_rule_test:
+  - {eval_time: 1m, alertname: MetalLBBGPSessionDown, exp_alerts: []}
+  - eval_time: 3m
+    alertname: MetalLBBGPSessionDown
+    exp_alerts:
+    - exp_labels: {severity: critical, pod: speaker-1, peer: "192.0.2.1:179"}
+      exp_annotations:
+        summary: A BGP session to 192.0.2.1:179 is down
+        message: 'speaker-1 has had no BGP session to 192.0.2.1:179 for more than a minute. Why, and what to change: kubectl get bgpsessionstates -A'
+  - {eval_time: 4m, alertname: MetalLBBGPSessionDown, exp_alerts: []}

@@ -84,12 +84,12 @@ class ChartTest {
     }
 
     @Test
-    void allNineDefinitionsAreKept() {
+    void allDefinitionsAreKept() {
         List<JsonNode> definitions = plain.objects().entrySet().stream()
                 .filter(object -> object.getKey().startsWith(CRD))
                 .map(java.util.Map.Entry::getValue)
                 .toList();
-        assertEquals(9, definitions.size());
+        assertEquals(10, definitions.size());
         for (JsonNode one : definitions) {
             assertEquals(
                     "keep",
@@ -98,6 +98,31 @@ class ChartTest {
                             .asText());
         }
         assertFalse(Charts.render(helm, folder, "crds: {enabled: false}").text().contains(CRD.replace("/", "")));
+    }
+
+    @Test
+    void valuesLeaveTheDefinitionOfSessionsToFrrK8s() {
+        String definition = CRD + "bgpsessionstates.frrk8s.metallb.io";
+        assertTrue(plain.find(definition).isPresent());
+        for (String values : List.of("crds: {bgpSessionState: false}", "frrk8s: {external: true}")) {
+            assertTrue(Charts.render(helm, folder, values).find(definition).isEmpty(), values);
+        }
+    }
+
+    @Test
+    void bgpHasFlagsOnlyWhereItDiffersFromTheDefaults() {
+        assertFalse(args(plain, DAEMON_SET).toString().contains("--bgp"));
+        assertEquals(
+                plain.text(),
+                Charts.render(helm, folder, "speaker: {bgp: null}").text());
+        Rendered set = Charts.render(
+                helm, folder, "speaker: {bgp: {enabled: false, cordon: ignore, drainTime: 0, localDelay: 1s}}");
+        assertTrue(args(set, DAEMON_SET)
+                .containsAll(
+                        List.of("--bgp=false", "--bgp-cordon=ignore", "--bgp-drain-time=0", "--bgp-local-delay=1s")));
+        assertFalse(set.get("Role/metallb-speaker").toString().contains("bgp"));
+        assertTrue(
+                Charts.refusal(helm, folder, "speaker: {bgp: {drainTime: 2}}").contains("drainTime"));
     }
 
     @Test

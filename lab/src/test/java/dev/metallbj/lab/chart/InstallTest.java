@@ -166,7 +166,9 @@ class InstallTest {
         String notes = cluster.upgrade(
                 Charts.CHART, "{frrk8s: {enabled: true}, contoller: {}, speaker: {frr: {enabled: false}}}");
         assertTrue(
-                notes.contains("Values without effect (there is no BGP mode and no FRR): frrk8s, speaker.frr"), notes);
+                notes.contains(
+                        "Values without effect (BGP is built in and needs none of those for FRR): frrk8s, speaker.frr"),
+                notes);
         assertTrue(notes.contains("WARNING: unknown values, which have no effect: contoller"), notes);
         try (Controller controller = cluster.runController()) {
             assertTrue(controller.leads());

@@ -70,7 +70,10 @@ class StrictApplyTest {
     void theInlineConfigurationComesBackAsObjects() {
         Map<String, String> specs = appliedFrom(Charts.refusal(cluster.helm(), folder, """
                 configInline:
-                  peers: [{peer-address: 203.0.113.1, peer-asn: 64500, my-asn: 64501}]
+                  peers:
+                  - {peer-address: 203.0.113.1, peer-asn: 4200000000, my-asn: 64501, password: hunter2, node-selectors: [{match-labels: {rack-no: a}}]}
+                  bfd-profiles: [{name: fast, minimum-ttl: 250}]
+                  bgp-communities: {quiet: "65535:65282"}
                   address-pools:
                   - {name: Front_Door, protocol: layer2, addresses: [192.0.2.0/28, 2001:db8::10-2001:db8::20], avoid-buggy-ips: true}
                   - name: by-hand
@@ -78,7 +81,7 @@ class StrictApplyTest {
                     auto-assign: false
                     addresses:
                     - 192.0.2.100-192.0.2.110
-                  - {name: routed, protocol: bgp, addresses: [198.51.100.0/24], bgp-advertisements: [{aggregation-length: 32}]}
+                  - {name: routed, protocol: bgp, addresses: [198.51.100.0/24], bgp-advertisements: [{aggregation-length-v6: 64, localpref: 7}]}
                 """));
         assertEquals(
                 Map.of(
@@ -92,8 +95,15 @@ class StrictApplyTest {
                         "{ipAddressPools=[front-door]}",
                         "L2Advertisement/by-hand",
                         "{ipAddressPools=[by-hand]}",
-                        "L2Advertisement/routed",
-                        "{ipAddressPools=[routed]}"),
+                        "BGPAdvertisement/routed-1",
+                        "{aggregationLength=32, aggregationLengthV6=64, ipAddressPools=[routed], localPref=7}",
+                        "BGPPeer/peer-1",
+                        "{disableMP=false, dualStackAddressFamily=false, myASN=64501, nodeSelectors=[{matchLabels={rack-no=a}}],"
+                                + " passwordSecret={name=peer-1}, peerASN=4200000000, peerAddress=203.0.113.1, peerPort=179}",
+                        "BFDProfile/fast",
+                        "{minimumTtl=250}",
+                        "Community/communities",
+                        "{communities=[{name=quiet, value=65535:65282}]}"),
                 specs);
     }
 
@@ -174,16 +184,19 @@ class StrictApplyTest {
                 .replaceAll("(?s)\n---\n# Source: metallb/templates/crds.yaml.*?(?=\n---\n)", "");
     }
 
-    /** The specs of the pools and advertisements that a refusal shows, after they were applied as it says. */
+    /** The specs of the objects that a refusal shows, after they were applied as it says. */
     private static Map<String, String> appliedFrom(String refusal) {
         cluster.deletePools();
         // Nobody answers it here.
         kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");
+        kubectl.run("delete", "bgppeers,bgpadvertisements,bfdprofiles,communities", "--all", "-n", ChartCluster.SYSTEM);
         apply(refusal.substring(refusal.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
         Map<String, String> specs = new TreeMap<>();
-        cluster.objects("v1beta1", "IPAddressPool", "L2Advertisement")
-                .forEach((name, object) -> specs.put(
-                        name, String.valueOf(object.getAdditionalProperties().get("spec"))));
+        var objects = cluster.objects(
+                "v1beta1", "IPAddressPool", "L2Advertisement", "BGPAdvertisement", "BFDProfile", "Community");
+        objects.putAll(cluster.objects("v1beta2", "BGPPeer"));
+        objects.forEach((name, object) ->
+                specs.put(name, String.valueOf(object.getAdditionalProperties().get("spec"))));
         return specs;
     }
 

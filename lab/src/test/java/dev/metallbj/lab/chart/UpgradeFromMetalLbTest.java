@@ -2,7 +2,9 @@ package dev.metallbj.lab.chart;
 
 import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
@@ -53,8 +55,8 @@ class UpgradeFromMetalLbTest {
     /** {@code with}: the major versions of Helm, of the one that has installed MetalLB and of the one that upgrades. */
     @ParameterizedTest
     @CsvSource({
-        "0.13.12, 3 3, configurationstates servicebgpstatuses servicel2statuses",
-        "0.14.5, 3 4, configurationstates servicebgpstatuses",
+        "0.13.12, 3 3, bgpsessionstates configurationstates servicebgpstatuses servicel2statuses",
+        "0.14.5, 3 4, bgpsessionstates configurationstates servicebgpstatuses",
         "0.15.2, 4 4, configurationstates",
         "0.16.1, 3 3, ''",
     })
@@ -68,7 +70,7 @@ class UpgradeFromMetalLbTest {
         commands.run("chart", upgrading);
         cluster.assertOurs();
         assertEquals(
-                9,
+                10,
                 cluster.client()
                         .apiextensions()
                         .v1()
@@ -123,8 +125,10 @@ class UpgradeFromMetalLbTest {
         UsersObjects objects = UsersObjects.create(cluster);
         assertEquals("None", cluster.conversion());
 
-        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
+        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
         cluster.assertOurs();
+        assertTrue(cluster.kubectl("get", "role", "metallb-speaker", "-n", SYSTEM, "-o", "yaml")
+                .contains("bgppeers"));
         cluster.controllerStarts();
         helm.run("rollback", "metallb", "-n", SYSTEM);
         assertEquals("None", cluster.conversion());
@@ -139,6 +143,26 @@ class UpgradeFromMetalLbTest {
         cluster.controllerStarts();
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--set", "controller.webhookMode=disabled");
         assertEquals("None", cluster.conversion());
+    }
+
+    @Test
+    void whatBelongsToFrrIsLeftAlone() {
+        String definition = "bgpsessionstates.frrk8s.metallb.io";
+        cluster.kubectl(
+                "create",
+                "-f",
+                ProjectFiles.get("crds/manifests/" + definition + ".yaml").toString());
+        cluster.kubectl("annotate", "crd", definition, "meta.helm.sh/release-name=frr-k8s");
+        cluster.kubectl("create", "configmap", "bgpextras", "-n", SYSTEM);
+
+        String notes = cluster.upgrade(Charts.CHART, "bgpPeers: [{name: router}]");
+
+        assertFalse(
+                cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(definition));
+        for (String words :
+                List.of("NOTES:\nBGP objects take effect", "bgpextras is ignored", "from the value bgpPeers")) {
+            assertTrue(notes.contains(words), notes);
+        }
     }
 
     private static String rendered(String chart) {

@@ -94,7 +94,12 @@ final class UsersObjects {
                         .getItems()) {
                     // The stored version is the last.
                     String version = kind.getSpec().getVersions().getLast().getName();
-                    cluster.objects(version, kind.getSpec().getNames().getKind());
+                    cluster.client()
+                            .genericKubernetesResources(
+                                    kind.getSpec().getGroup() + "/" + version,
+                                    kind.getSpec().getNames().getKind())
+                            .inNamespace(SYSTEM)
+                            .list();
                 }
                 return true;
             } catch (KubernetesClientException notYet) {
