@@ -78,9 +78,9 @@ public final class CommonFlags {
     public static final List<IgnoredFlag> IGNORED = List.of(
             new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler; use JDK Flight Recorder"),
             new IgnoredFlag("host", false, "the ports listen on all addresses"),
-            new IgnoredFlag("bgp-debounce-timeout", false, "there is no BGP mode"),
-            new IgnoredFlag("frrk8s-namespace", false, "there is no BGP mode"),
-            new IgnoredFlag("frrk8s-secret-passthrough", true, "there is no BGP mode"),
+            new IgnoredFlag("bgp-debounce-timeout", false, "changes of routes are sent at once"),
+            new IgnoredFlag("frrk8s-namespace", false, "the speaker speaks BGP itself, without FRR"),
+            new IgnoredFlag("frrk8s-secret-passthrough", true, "the speaker speaks BGP itself, without FRR"),
             new IgnoredFlag("webhook-http2", true, "the webhook speaks HTTP/1.1"));
 
     /** Where Kubernetes writes the namespace of the Pod's service account. */

@@ -58,8 +58,8 @@ final class BfdPaths {
             this.key = key;
             this.session = new BfdSession(profile, (int) sum.getValue() | 1, peer.gracefulRestart(), Math::random, now);
             this.sender = openSender(key, sum.getValue());
-            this.sent = metrics.bfd(PeerMetrics.Count.BFD_SENT, peer.transport());
-            this.received = metrics.bfd(PeerMetrics.Count.BFD_RECEIVED, peer.transport());
+            this.sent = metrics.bfdSent(peer.transport());
+            this.received = metrics.bfdReceived(peer.transport());
         }
 
         private void tick(long now) {

@@ -222,11 +222,7 @@ final class Peering {
         }
         if (bfdUp != (bfd.isPresent() && bfd.get().session.isUp())) {
             bfdUp = !bfdUp;
-            shared.metrics()
-                    .bfd(
-                            bfdUp ? PeerMetrics.Count.BFD_UPS : PeerMetrics.Count.BFD_DOWNS,
-                            session.peer().transport())
-                    .increment();
+            shared.metrics().bfdChanged(session.peer().transport(), bfdUp);
             if (bfdUp) {
                 session.dialSoon(now);
             }
