@@ -2,7 +2,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 export REGISTRY PLAIN_HTTP TAG
-.PHONY: version release release-image release-images previous test-kubernetes help trainer libraries helm cluster cluster-parts e2e demo screenshots browser pictures test dist image crds chart chart-repo fmt clean setup apiserver bench bench-quick fuzz simulation soak
+.PHONY: version release release-image release-images previous test-kubernetes help trainer libraries helm cluster cluster-parts e2e demo demo-bgp screenshots browser routers pictures test dist image crds chart chart-repo fmt clean setup apiserver bench bench-quick fuzz simulation soak
 
 # Maven itself also runs on this JDK, so that the formatter knows the language.
 JDK = $(shell lab/setup/jdk.sh)
@@ -19,6 +19,9 @@ help: ## list the targets
 demo: dist apiserver ## show the product at work on a real wire (KEEP=1 leaves it running)
 	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo $(if $(KEEP),--keep)
 
+demo-bgp: dist apiserver routers ## show BGP with a real router, half a minute
+	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo --bgp
+
 screenshots: dist apiserver ## take the pictures of the status page in docs/pictures, half a minute
 	@lab/setup/packages.sh browser
 	@$(LAB_JAVA) dev.metallbj.lab.page.Screenshots
@@ -32,7 +35,7 @@ cluster: image cluster-parts ## install image and chart on a real cluster on thi
 e2e: image cluster-parts release-images previous ## the same as tests; takes some minutes
 	@$(MVN) verify -pl lab -am -De2e.skip=false -Dtest='*E2eTest' -Dsurefire.failIfNoSpecifiedTests=false
 
-test: setup browser apiserver helm ## build everything and run all tests
+test: setup browser routers apiserver helm ## build everything and run all tests
 	@$(MVN) verify -Dtraining.skip=false
 
 test-kubernetes: setup apiserver helm ## run the tests that depend on the API server's version (KUBERNETES=1.30.14 chooses it)
@@ -81,7 +84,7 @@ crds: setup ## generate crds/manifests and the tables of docs/configuration.md f
 chart: dist ## regenerate the chart's README and CRDs, and deploy/ (plain manifests)
 	@$(LAB_JAVA) dev.metallbj.lab.chart.ChartFiles
 
-bench: dist apiserver ## measure the figures of docs/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
+bench: dist apiserver routers ## measure the figures of docs/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
 	@$(LAB_JAVA) dev.metallbj.lab.bench.Bench $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)
 
 bench-quick: ## measure a selection of the figures with few samples, 5 minutes
@@ -118,6 +121,10 @@ setup:
 # Without it the tests of the status page are skipped, and say so.
 browser:
 	@lab/setup/packages.sh browser || true
+
+# The same for the tests of BGP.
+routers:
+	@lab/setup/packages.sh routers || true
 
 apiserver:
 	@lab/apiserver/build.sh >/dev/null

@@ -83,7 +83,12 @@ public final class Bench {
                     new GoneSpeakers()),
             Figure.of("partition", "15 s of partition, one node | two nodes, healed", new HealedPartition()),
             Figure.of("pause", "the announcing speaker is stopped for 5 s and goes on", new PausedSpeaker()),
-            Figure.of("start", "what a starting speaker says about the addresses of others", new StartingSpeaker()));
+            Figure.of("start", "what a starting speaker says about the addresses of others", new StartingSpeaker()),
+            Figure.of(
+                    "bgp-outage",
+                    "what a client behind a router loses, 54 UDP flows by ECMP over three nodes",
+                    BgpOutages::measure),
+            Figure.of("bgp-routes", "10,000 addresses to two routers: the speaker, and FRR", BgpManyRoutes::measure));
 
     private final Options options;
     private final Progress progress = new Progress(System.out);

@@ -3,6 +3,7 @@ package dev.metallbj.lab.demo;
 import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.demo.Screen.Style;
 import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.router.Router;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  */
 public final class Demo {
     private static final String KEEP = "--keep";
+    private static final String BGP = "--bgp";
 
     private final Screen screen;
     private final Story story;
@@ -28,26 +30,28 @@ public final class Demo {
     /**
      * Plays the demo and ends the JVM.
      *
-     * @param args nothing or {@code --keep}
+     * @param args nothing, {@code --keep}, or {@code --bgp} for the act with a router alone
      */
     public static void main(String[] args) {
         System.exit(run(List.of(args)));
     }
 
     private static int run(List<String> args) {
-        Optional<String> obstacle = unknownArgument(args).or(Demo::missing);
+        Optional<String> obstacle = unknownArgument(args)
+                .or(Demo::missing)
+                .or(() -> args.contains(BGP) ? Router.unavailable() : Optional.empty());
         if (obstacle.isPresent()) {
             System.err.println("demo: " + obstacle.get());
             return 2;
         }
-        return new Demo(Screen.onStandardOutput(), args.contains(KEEP)).play();
+        return new Demo(Screen.onStandardOutput(), args.contains(KEEP)).play(args.contains(BGP));
     }
 
     private static Optional<String> unknownArgument(List<String> args) {
         return args.stream()
-                .filter(arg -> !arg.equals(KEEP))
+                .filter(arg -> !arg.equals(KEEP) && !arg.equals(BGP))
                 .findFirst()
-                .map(arg -> "unknown argument \"" + arg + "\"; the only one is " + KEEP);
+                .map(arg -> "unknown argument \"" + arg + "\"; there are " + KEEP + " and " + BGP);
     }
 
     /** Why the demo cannot run here. */
@@ -65,9 +69,13 @@ public final class Demo {
                 });
     }
 
-    private int play() {
+    private int play(boolean bgp) {
         try (var _ = Interruption.silences(screen)) {
-            playAllActs();
+            if (bgp) {
+                play(new BgpAct(story));
+            } else {
+                playAllActs();
+            }
             return 0;
         } catch (StepFailed e) {
             screen.print(Style.BAD, "The demo ends here: a step did not hold. Everything was removed.");

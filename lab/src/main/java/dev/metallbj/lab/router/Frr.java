@@ -22,11 +22,7 @@ public final class Frr extends Router {
     @Override
     void launch(String configuration) {
         launch("zebra", "");
-        launch(
-                "bfdd",
-                "bfd\n profile fast\n  receive-interval 100\n  transmit-interval 100\n",
-                "--bfdctl",
-                file("bfdd.ctl"));
+        launch("bfdd", "", "--bfdctl", file("bfdd.ctl"));
         launch("bgpd", configuration);
     }
 

@@ -121,8 +121,9 @@ class BgpRoutesTest {
     @Test
     @Order(6)
     void aRouteRefreshIsAnswered() {
-        IntSupplier updates =
-                () -> frr.show("bgp neighbors").findPath("updatesRecv").asInt();
+        IntSupplier updates = () -> frr.show("bgp neighbors " + node.addresses().v4())
+                .findPath("updatesRecv")
+                .asInt();
         int before = updates.getAsInt();
         frr.vtysh("clear bgp ipv4 unicast * soft in");
         bgp.await(true, () -> updates.getAsInt() > before);

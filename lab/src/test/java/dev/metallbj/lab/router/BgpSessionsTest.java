@@ -38,7 +38,7 @@ class BgpSessionsTest {
     void start() {
         bgp = new BgpLab(Lab.builder().nodes(2).withoutGossip());
         node = bgp.lab.node("node-a");
-        bgp.objects.apply("BFDProfile", "patient", "detectMultiplier: 30");
+        bgp.objects.apply("BFDProfile", "patient", "receiveInterval: 1000, detectMultiplier: 30");
         bgp.startPrograms();
     }
 
@@ -56,7 +56,9 @@ class BgpSessionsTest {
 
     @Test
     void internalOverIpv6WithFourOctetsAndALocalPreference() {
-        frr.start(text -> text.replaceAll("6451[23]", "4200000001") + " neighbor nodes password s3cret\n");
+        frr.start(text -> text.replaceAll("6451[23]", "4200000001")
+                        .replace(node.addresses().v4(), node.addresses().v6())
+                + " neighbor nodes password s3cret\n");
         bgp.objects.apply(
                 "BGPAdvertisement", "preferred", "localPref: 250, aggregationLength: 30, aggregationLengthV6: 124");
         peer("myASN: 4200000001, dynamicASN: internal, password: s3cret, bfdProfile: patient, peerAddress: '"
@@ -71,7 +73,8 @@ class BgpSessionsTest {
 
     @Test
     void localAsnSourceAddressRouterIdAndADevice() {
-        frr.start(text -> text + " neighbor nodes ttl-security hops 1\n");
+        frr.start(
+                text -> text.replace(node.addresses().v4(), "198.51.100.91") + " neighbor nodes ttl-security hops 1\n");
         peer(
                 "myASN: 65000, localASN: 64512, dynamicASN: external, sourceAddress: 198.51.100.91, routerID: 192.0.2.9, vrf: eth0, peerAddress: "
                         + frr.address());
@@ -80,7 +83,9 @@ class BgpSessionsTest {
         bgp.await(Set.of(new ReceivedRoute("198.51.100.91", "64512", 100, Set.of())), () -> frr.routes(PREFIX));
         assertEquals(
                 "192.0.2.9",
-                frr.show("bgp neighbors").findPath("remoteRouterId").asText());
+                frr.show("bgp neighbors 198.51.100.91")
+                        .findPath("remoteRouterId")
+                        .asText());
     }
 
     @Test
@@ -158,14 +163,16 @@ class BgpSessionsTest {
 
     @Test
     void moreThanTheRouterTakesAndItsRestart() {
-        frr.start(text -> text + " neighbor nodes maximum-prefix 1\n");
+        Bird bird = new Bird(bgp.lab, frr.host());
+        bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
         bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
         bgp.objects.peer(frr, ONLY_NODE_A);
         awaitEvent("the router takes fewer prefixes than the 2 that this node sends");
         bgp.objects.delete("BGPAdvertisement", "more");
-        frr.kill();
-        frr.start();
-        awaitRoute();
+        bird.kill();
+        bird.start();
+        bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
+        bird.kill();
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,10 +50,7 @@ class BgpTrafficTest {
         frr = new Frr(bgp.lab, bgp.host("frr"));
         bird = new Bird(bgp.lab, bgp.host("bird"));
         clients = List.of(new RoutedClient(bgp.lab, frr, 1), new RoutedClient(bgp.lab, bird, 2));
-        frr.start(text -> text.replaceAll(" bgp listen.*\n", "")
-                + bgp.lab.nodes().stream()
-                        .map(one -> " neighbor " + one.addresses().v4() + " peer-group nodes\n")
-                        .collect(Collectors.joining()));
+        frr.start();
         bird.start();
         bgp.objects.apply("BFDProfile", "bfd", "receiveInterval: 1000, transmitInterval: 300, detectMultiplier: 10");
         List.of(frr, bird).forEach(router -> bgp.objects.peer(router, "bfdProfile: bfd, enableGracefulRestart: true"));

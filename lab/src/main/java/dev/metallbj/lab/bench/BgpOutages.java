@@ -1,0 +1,157 @@
+package dev.metallbj.lab.bench;
+
+import static dev.metallbj.lab.router.BgpManifests.IP;
+import static dev.metallbj.lab.router.BgpManifests.PORT;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.BgpManifests;
+import dev.metallbj.lab.router.Frr;
+import dev.metallbj.lab.router.RoutedClient;
+import dev.metallbj.lab.run.Await;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What a client behind FRR loses, spread over three nodes by ECMP, at each thing that can happen to a node, a speaker, a session or the router. */
+final class BgpOutages {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PACE = Duration.ofMillis(300);
+    private static final Duration AFTERMATH = Duration.ofSeconds(2);
+
+    private final Lab lab;
+    private final BgpManifests objects;
+    private final Frr router;
+    private final RoutedClient client;
+    private final Node node;
+    private final int runs;
+    private final Consumer<Row> rows;
+    private Program speaker;
+    private int passwords;
+
+    private BgpOutages(Lab lab, int runs, Consumer<Row> rows) {
+        this.lab = lab;
+        this.runs = runs;
+        this.rows = rows;
+        objects = new BgpManifests(lab);
+        router = new Frr(lab, lab.segment().addClient("frr", 10));
+        client = new RoutedClient(lab, router, 1);
+        node = lab.nodes().getFirst();
+        lab.startController();
+        speaker =
+                lab.nodes().stream().map(one -> lab.startSpeaker(one)).toList().getFirst();
+    }
+
+    static void measure(Effort effort, Progress progress, Consumer<Row> rows) {
+        try (Lab lab = Lab.builder()
+                .crds(ProjectFiles.get("crds/manifests"))
+                .onProgress(progress::step)
+                .start()) {
+            new BgpOutages(lab, effort.of(3, 1), rows).measureAll();
+        }
+    }
+
+    private void measureAll() {
+        router.start();
+        objects.dns("Cluster");
+        objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
+        objects.peer(router, "holdTime: 9s");
+        fault("cable pulled, hold time 9 s", this::unplug, node.host()::plugIn);
+        objects.peer(router, "bfdProfile: fast");
+        fault("cable pulled, BFD 3 × 100 ms", this::unplug, node.host()::plugIn);
+        fault("cordoned", () -> node.setUnschedulable(true), () -> node.setUnschedulable(false));
+        fault(
+                "speaker stopped, then the node switched off",
+                () -> {
+                    speaker.stop();
+                    unplug();
+                },
+                () -> {
+                    node.host().plugIn();
+                    startSpeaker();
+                });
+        fault("speaker killed", () -> speaker.kill(), this::startSpeaker);
+        objects.delete("BGPPeer", router.toString()); // the field cannot be changed
+        objects.peer(router, "bfdProfile: fast, enableGracefulRestart: true");
+        fault(
+                "speaker replaced, graceful restart",
+                () -> {
+                    node.endSpeakerPod(lab.namespace());
+                    speaker.stop();
+                    startSpeaker();
+                },
+                () -> {});
+        fault(
+                "router restarted",
+                () -> {
+                    router.kill();
+                    router.start();
+                    awaitPaths(3);
+                },
+                () -> {});
+        fault(
+                "password changed on both sides",
+                () -> {
+                    String password = "password" + passwords++;
+                    router.configure("neighbor nodes password " + password);
+                    objects.peer(router, "bfdProfile: fast, enableGracefulRestart: true, password: " + password);
+                    Await.pause(AFTERMATH);
+                    awaitPaths(3);
+                },
+                () -> {});
+    }
+
+    private void fault(String subject, Runnable fault, Runnable repair) {
+        List<RoutedClient.Seen> all = new ArrayList<>();
+        for (int i = 0; i < runs; i++) {
+            Await.pause(AFTERMATH);
+            Await.require(
+                    PACE,
+                    PATIENCE,
+                    () -> client.nodes(IP, PORT).size() == 3,
+                    () -> "three nodes do not answer before: " + subject);
+            Await.pause(AFTERMATH);
+            all.add(client.during(IP, PORT, () -> {
+                fault.run();
+                Await.pause(AFTERMATH);
+            }));
+            repair.run();
+        }
+        rows.accept(Row.of(
+                subject,
+                Measure.of(
+                        "outage, longest",
+                        new Samples(all.stream().map(RoutedClient.Seen::outage).toList()).max(),
+                        "ms"),
+                Measure.of(
+                        "lost, most",
+                        all.stream().mapToInt(RoutedClient.Seen::lost).max().orElseThrow(),
+                        ""),
+                Measure.of(
+                        "flows moved, most",
+                        all.stream().mapToInt(RoutedClient.Seen::moved).max().orElseThrow(),
+                        ""),
+                Measure.of("runs", runs, "")));
+    }
+
+    private void unplug() {
+        node.host().unplug();
+        awaitPaths(2);
+    }
+
+    private void startSpeaker() {
+        speaker = lab.startSpeaker(node);
+        speaker.awaitReady(PATIENCE);
+    }
+
+    private void awaitPaths(int count) {
+        Await.require(
+                PACE,
+                PATIENCE,
+                () -> router.routes(IP + "/32").size() == count,
+                () -> "the router does not get to " + count + " paths");
+    }
+}
