@@ -143,6 +143,7 @@ train_alone() { # train_alone HOME
       sleep 1
       # It has asked, and been refused.
       ! grep -q '"msg":"cannot watch' "$work/training.log" || break
+      kill -0 $pid 2>/dev/null || { cat "$work/training.log" >&2; exit 1; }
     done
     sleep 3
     kill -TERM $pid
