@@ -14,7 +14,7 @@ comma := ,
 LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -cp 'lab/target/metallb-lab-$(shell lab/setup/version.sh).jar:lab/target/lab/lib/*'
 
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 17
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 17
 
 demo: dist apiserver ## show the product at work on a real wire (KEEP=1 leaves it running)
 	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo $(if $(KEEP),--keep)

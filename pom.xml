@@ -9,7 +9,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>metallb-java</name>
-  <description>MetalLB's layer 2 mode in Java: addresses for Services of type LoadBalancer on bare metal.</description>
+  <description>MetalLB in Java: addresses for Services of type LoadBalancer on bare metal.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
