@@ -9,14 +9,11 @@ import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** A cluster under examination: what is seen of it, and what was found so far. */
 final class Patient {
-    /** So many are named in a text. */
-    private static final int NAMED = 5;
 
     private final Observed seen;
     private final Examination more;
@@ -66,12 +63,5 @@ final class Patient {
     /** For a command: {@code kubectl -n metallb-system}. */
     String kubectl() {
         return "kubectl -n " + seen.installation().namespace();
-    }
-
-    /** Some of them, and how many more. */
-    static String named(Collection<String> names) {
-        List<String> sorted = names.stream().sorted().toList();
-        String some = String.join(", ", sorted.subList(0, Math.min(NAMED, sorted.size())));
-        return sorted.size() > NAMED ? some + " and " + (sorted.size() - NAMED) + " more" : some;
     }
 }

@@ -7,6 +7,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolReach;
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
+import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenPool;
 import dev.metallbj.controller.overview.seen.SeenState;
@@ -72,7 +73,7 @@ final class PoolCheck {
                     "unknown-pool",
                     new About("L2Advertisement", name),
                     "L2Advertisement " + name + " names a pool that does not exist",
-                    "spec.ipAddressPools has " + Patient.named(reach.missing())
+                    "spec.ipAddressPools has " + Words.sorted(reach.missing())
                             + ", and there is no IPAddressPool of that name in this namespace",
                     "Correct the name, or create the pool");
         }
@@ -97,7 +98,7 @@ final class PoolCheck {
                     About.pool(pool.name()),
                     "No node may announce pool " + pool.name(),
                     "The nodeSelectors of L2Advertisement "
-                            + Patient.named(advertisements.stream()
+                            + Words.sorted(advertisements.stream()
                                     .map(L2Advertisement::name)
                                     .toList())
                             + " select no node with a ready speaker",
@@ -111,8 +112,7 @@ final class PoolCheck {
                     About.pool(pool.name()),
                     "All nodes for pool " + pool.name() + " are excluded",
                     "Node "
-                            + Patient.named(
-                                    selected.stream().map(SeenNode::name).toList()) + ": label "
+                            + Words.sorted(selected.stream().map(SeenNode::name).toList()) + ": label "
                             + NodeView.EXCLUDE_LABEL + " keeps load balancers away, and there is no other one",
                     "kubectl label node " + selected.getFirst().name() + " " + NodeView.EXCLUDE_LABEL
                             + "- ; or set the chart's value speaker.ignoreExcludeLB=true");
@@ -145,7 +145,7 @@ final class PoolCheck {
                 "nodes-in-pool",
                 About.pool(pool),
                 "Pool " + pool + " contains addresses of nodes",
-                "spec.addresses contains " + Patient.named(addresses)
+                "spec.addresses contains " + Words.sorted(addresses)
                         + ". They are assigned only on request or when no other is free",
                 "Remove them from spec.addresses"));
     }

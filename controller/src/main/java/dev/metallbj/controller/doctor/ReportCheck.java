@@ -2,14 +2,20 @@ package dev.metallbj.controller.doctor;
 
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
+import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.seen.SeenNode;
+import dev.metallbj.controller.overview.seen.SeenService;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import dev.metallbj.controller.overview.seen.SeenState;
 import dev.metallbj.controller.overview.seen.SeenState.SeenProblem;
 import dev.metallbj.controller.overview.seen.SeenState.Severity;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,6 +26,8 @@ final class ReportCheck {
 
     /** What is said of a node by others, and follows from its speaker's absence. */
     private static final Set<String> OF_PEERS = Set.of("GossipPeerSilent", "GossipUdpBlocked", "GossipTcpBlocked");
+
+    private static final Set<String> OF_ADDRESSES = Set.of("AddressConflict", "DuplicateAnswer");
 
     private static final Map<String, String> TITLES = Map.ofEntries(
             Map.entry("GossipPeerSilent", "Gossip does not reach a speaker"),
@@ -63,14 +71,35 @@ final class ReportCheck {
                 }
             }
         }
+        Map<String, List<String>> holders = holders(patient, topics.keySet());
         topics.forEach((topic, byNode) -> {
+            List<String> services = holders.getOrDefault(topic.subject(), List.of());
+            String subject = topic.subject() + (services.isEmpty() ? "" : " of " + Words.sorted(services));
             if (byNode.size() > FEW) {
                 SeenProblem first = byNode.values().iterator().next();
-                tell(patient, About.CLUSTER, topic, "Nodes " + Patient.named(byNode.keySet()), first);
+                tell(patient, About.CLUSTER, topic, "Nodes " + Words.sorted(byNode.keySet()) + ", " + subject, first);
             } else {
-                byNode.forEach((node, problem) -> tell(patient, About.node(node), topic, "Node " + node, problem));
+                byNode.forEach((node, problem) ->
+                        tell(patient, About.node(node), topic, "Node " + node + ", " + subject, problem));
             }
         });
+    }
+
+    /** The Services of the contested addresses: a speaker names the address, and people look for the Service. */
+    private static Map<String, List<String>> holders(Patient patient, Set<Topic> topics) {
+        Map<String, List<String>> holders = new HashMap<>();
+        topics.stream()
+                .filter(topic -> OF_ADDRESSES.contains(topic.kind()))
+                .forEach(topic -> holders.put(topic.subject(), new ArrayList<>()));
+        if (!holders.isEmpty()) {
+            for (SeenService service : patient.seen().services().values()) {
+                service.addresses().stream()
+                        .map(holders::get)
+                        .filter(Objects::nonNull)
+                        .forEach(names -> names.add(service.key().toString()));
+            }
+        }
+        return holders;
     }
 
     /** Also one that does not get ready tells why, as long as it runs. */
@@ -80,13 +109,13 @@ final class ReportCheck {
                 && (speaker.isReady() || speaker.problem().isEmpty() && patient.hasLasted(speaker.since(), LONG_START));
     }
 
-    private static void tell(Patient patient, About about, Topic topic, String who, SeenProblem problem) {
+    private static void tell(Patient patient, About about, Topic topic, String where, SeenProblem problem) {
         patient.has(
                 problem.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING,
                 topic.kind() + "/" + topic.subject(),
                 about,
                 TITLES.getOrDefault(topic.kind(), topic.kind()),
-                who + ", " + topic.subject() + ": " + problem.text(),
+                where + ": " + problem.text(),
                 problem.remedy());
     }
 

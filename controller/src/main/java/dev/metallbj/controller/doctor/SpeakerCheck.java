@@ -4,6 +4,7 @@ import dev.metallbj.controller.doctor.Examination.SpeakerSet;
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
 import dev.metallbj.controller.overview.Observed;
+import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import dev.metallbj.controller.overview.seen.SeenState;
@@ -119,7 +120,7 @@ final class SpeakerCheck {
                 new About("DaemonSet", set.name()),
                 "Speakers are missing",
                 "DaemonSet " + set.name() + " wants " + set.wanted() + " speakers and has " + set.present()
-                        + (without.isEmpty() ? "" : "; nodes without one: " + Patient.named(without)),
+                        + (without.isEmpty() ? "" : "; nodes without one: " + Words.sorted(without)),
                 patient.kubectl() + " describe daemonset " + set.name() + " says why none is made");
     }
 }

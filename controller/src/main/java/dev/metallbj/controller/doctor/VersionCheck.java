@@ -2,6 +2,7 @@ package dev.metallbj.controller.doctor;
 
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
+import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import dev.metallbj.controller.overview.seen.SeenState;
 import java.time.Duration;
@@ -32,7 +33,7 @@ final class VersionCheck {
         }
         if (!others.isEmpty()) {
             List<String> named = new ArrayList<>();
-            others.forEach((version, nodes) -> named.add(version + " on " + Patient.named(nodes)));
+            others.forEach((version, nodes) -> named.add(version + " on " + Words.sorted(nodes)));
             patient.has(
                     Level.WARNING,
                     "versions",

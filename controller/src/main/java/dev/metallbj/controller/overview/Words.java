@@ -1,5 +1,6 @@
 package dev.metallbj.controller.overview;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,5 +26,10 @@ public final class Words {
         return more <= 1
                 ? String.join(", ", names)
                 : String.join(", ", names.subList(0, NAMED)) + " and " + more + " more";
+    }
+
+    /** As {@link #list}, in alphabetical order. */
+    public static String sorted(Collection<String> names) {
+        return list(names.stream().sorted().toList());
     }
 }

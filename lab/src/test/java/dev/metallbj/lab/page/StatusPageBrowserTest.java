@@ -3,10 +3,13 @@ package dev.metallbj.lab.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.ClaimForm;
+import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.List;
@@ -123,6 +126,17 @@ class StatusPageBrowserTest {
 
     @Test
     @Order(6)
+    void anAddressThatAnotherMachineClaimsIsShownWithItsService() {
+        String ip = cluster.address("git/ssh");
+        Client stranger = cluster.lab().addClient("stranger", 1);
+        stranger.host().namespace().ip("addr", "add", ip + "/32", "dev", "eth0");
+        stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
+                stranger.mac(), IpAddress.parse(ip), cluster.lab().client().mac()));
+        awaitText("#problems", ip + " of git/ssh: another machine, MAC " + stranger.mac());
+    }
+
+    @Test
+    @Order(7)
     void aControllerThatIsAwayIsSaidAndTheNextOneIsSeenWithoutAReload() {
         browser.evaluate("window.isSame = true");
         cluster.stopController();
