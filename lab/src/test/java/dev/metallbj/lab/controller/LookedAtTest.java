@@ -75,7 +75,7 @@ class LookedAtTest {
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
-                .filter(Set.of("onlookers", "doctor", "status-page-port")::contains)
+                .filter(Set.of("onlookers", "reports", "doctor", "status-page-port")::contains)
                 .collect(Collectors.toSet());
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @Plural("servicel2statuses")
 @JsonDeserialize(using = JsonDeserializer.None.class)
 @JsonIgnoreProperties(ignoreUnknown = true)
-final class AnnouncementObject extends BriefObject implements Namespaced {
+final class AnnouncementObject extends BriefObject implements Namespaced, ByService.Report<SeenAnnouncement> {
     private Instant created = Instant.EPOCH;
     private Optional<ServiceKey> service = Optional.empty();
     private SeenAnnouncement announcement = new SeenAnnouncement("", List.of(), Instant.EPOCH);
@@ -49,12 +49,13 @@ final class AnnouncementObject extends BriefObject implements Namespaced {
         }
     }
 
-    /** Empty until its speaker has written the status. */
-    Optional<ServiceKey> service() {
+    @Override
+    public Optional<ServiceKey> service() {
         return service;
     }
 
-    SeenAnnouncement announcement() {
+    @Override
+    public SeenAnnouncement value() {
         return announcement;
     }
 }

@@ -108,13 +108,6 @@ final class EventObject extends BriefObject implements Namespaced {
         return time;
     }
 
-    /** Drops what {@link #seen} has told: there may be thousands, of which the last are shown. */
-    void forget() {
-        annotations = Map.of();
-        message = "";
-        about = NOTHING;
-    }
-
     /** As a plain value. */
     SeenEvent seen() {
         return new SeenEvent(

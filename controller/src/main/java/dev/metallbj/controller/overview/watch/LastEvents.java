@@ -1,15 +1,16 @@
 package dev.metallbj.controller.overview.watch;
 
 import dev.metallbj.controller.overview.seen.SeenEvent;
-import dev.metallbj.runtime.kubernetes.Change;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** The last Events, whatever the order in which they are told of. Any thread. */
-final class LastEvents {
+final class LastEvents implements Feed.Sink<EventObject> {
     /** After the failover of a node there may be thousands, which are all alike. */
     private static final int MOST = 1_000;
 
@@ -24,25 +25,29 @@ final class LastEvents {
     }
 
     private final TreeMap<Place, SeenEvent> events = new TreeMap<>();
+    private final Map<String, Place> places = new HashMap<>();
     private Optional<List<SeenEvent>> told = Optional.empty();
 
-    synchronized void accept(Change<EventObject> change) {
-        told = Optional.empty();
-        change.before().ifPresent(before -> events.remove(place(change.key(), before)));
-        Place place = place(change.key(), change.object());
-        if (change.kind() == Change.Kind.DELETED) {
-            events.remove(place);
-        } else {
-            events.put(place, change.object().seen());
-            change.object().forget();
-            if (events.size() > MOST) {
-                events.pollFirstEntry();
-            }
+    @Override
+    public void restart() {
+        // What has happened stays true, also when its Event has expired meanwhile.
+    }
+
+    @Override
+    public synchronized void put(EventObject event) {
+        remove(event);
+        Place place = new Place(event.time(), event.key());
+        places.put(event.key(), place);
+        events.put(place, event.seen());
+        if (events.size() > MOST) {
+            places.remove(events.pollFirstEntry().getKey().key());
         }
     }
 
-    private static Place place(String key, EventObject event) {
-        return new Place(event.time(), key);
+    @Override
+    public synchronized void remove(EventObject event) {
+        told = Optional.empty();
+        Optional.ofNullable(places.remove(event.key())).ifPresent(events::remove);
     }
 
     /** The newest first; the same object as long as they are the same. */

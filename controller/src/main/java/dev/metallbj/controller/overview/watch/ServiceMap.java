@@ -9,12 +9,17 @@ import dev.metallbj.controller.service.ServiceViews;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import java.util.AbstractList;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The load balancers' Services in the controller's cache as plain values, each made when somebody asks: 10,000 of them kept would be some megabytes. Any thread. */
@@ -44,14 +49,48 @@ final class ServiceMap extends AbstractMap<ServiceKey, SeenService> {
 
     @Override
     public Set<Entry<ServiceKey, SeenService>> entrySet() {
-        Set<Entry<ServiceKey, SeenService>> all = new HashSet<>();
-        for (Service service : cache.services()) {
-            if (isOurs(service)) {
-                SeenService seen = seen(service);
-                all.add(new SimpleImmutableEntry<>(seen.key(), seen));
+        List<Service> ours = ours();
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<Entry<ServiceKey, SeenService>> iterator() {
+                return ours.stream()
+                        .map(ServiceMap::seen)
+                        .map(seen -> Map.entry(seen.key(), seen))
+                        .iterator();
             }
-        }
-        return all;
+
+            @Override
+            public int size() {
+                return ours.size();
+            }
+        };
+    }
+
+    /** The inherited one would take its size and its elements at two different moments. */
+    @Override
+    public Set<ServiceKey> keySet() {
+        return ours().stream().map(ServiceViews::key).collect(Collectors.toSet());
+    }
+
+    /** Of one moment, as {@link #keySet}. */
+    @Override
+    public Collection<SeenService> values() {
+        List<Service> ours = ours();
+        return new AbstractList<>() {
+            @Override
+            public SeenService get(int index) {
+                return seen(ours.get(index));
+            }
+
+            @Override
+            public int size() {
+                return ours.size();
+            }
+        };
+    }
+
+    private List<Service> ours() {
+        return cache.services().stream().filter(this::isOurs).toList();
     }
 
     private boolean isOurs(Service service) {
