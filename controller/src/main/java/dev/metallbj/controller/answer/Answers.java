@@ -11,6 +11,8 @@ import dev.metallbj.controller.answer.Block.Remedy;
 import dev.metallbj.controller.answer.Block.Table;
 import dev.metallbj.controller.overview.Finding;
 import dev.metallbj.controller.overview.Level;
+import dev.metallbj.controller.overview.Moves;
+import dev.metallbj.controller.overview.NodeRows;
 import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.Overview;
 import dev.metallbj.controller.overview.Picture;
@@ -38,15 +40,13 @@ import java.util.TreeMap;
 public final class Answers {
     private final Observed seen;
     private final List<Finding> findings;
-    private final Picture picture;
     private final Stories stories;
 
     /** @param findings what is wrong at that moment */
     public Answers(Observed seen, List<Finding> findings) {
         this.seen = seen;
         this.findings = List.copyOf(findings);
-        this.picture = Overview.of(seen, findings);
-        this.stories = new Stories(seen, picture);
+        this.stories = new Stories(seen);
     }
 
     /** How it is: the worst first. */
@@ -59,6 +59,7 @@ public final class Answers {
 
     /** Is all well; if not, what first. */
     public Answer status() {
+        Picture picture = Overview.of(seen, findings);
         List<ServiceRow> problems = picture.services().stream()
                 .filter(row -> row.level() != Level.OK)
                 .sorted(Comparator.comparing(ServiceRow::level).reversed().thenComparing(ServiceRow::name))
@@ -176,9 +177,7 @@ public final class Answers {
         List<Holder> holders = new ArrayList<>();
         for (SeenService service : stories.having(address)) {
             ServiceRow row = stories.row(service);
-            List<Link> links = picture.nodes().stream()
-                    .filter(node -> node.name().equals(row.node()))
-                    .flatMap(node -> node.links().stream())
+            List<Link> links = NodeRows.links(row.node(), seen).stream()
                     .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
                     .toList();
             holders.add(new Holder(row.name(), row.node(), links, row.since()));
@@ -276,7 +275,8 @@ public final class Answers {
     /** What would move, and where to, if this node were drained or died. */
     public Answer whatIf(String node) throws WrongQuestion {
         stories.node(node);
-        List<ServiceRow> rows = picture.services().stream()
+        List<ServiceRow> rows = seen.services().values().stream()
+                .map(stories::row)
                 .filter(row -> row.node().equals(node))
                 .sorted(Comparator.comparing(ServiceRow::name))
                 .toList();
@@ -323,7 +323,7 @@ public final class Answers {
 
     /** The last moves. */
     public Answer history() {
-        List<Move> moves = picture.moves().reversed();
+        List<Move> moves = Moves.of(seen);
         if (moves.isEmpty()) {
             return new Answer(
                     Exit.WELL,
@@ -361,8 +361,9 @@ public final class Answers {
                     List.of(),
                     List.of(new Line(Level.ERROR, key + " cannot move to " + name + ": " + obstacle.get())));
         }
-        return commands("annotate service " + key.name() + " -n " + key.namespace() + " --overwrite "
-                + HomeNode.ANNOTATION + "=" + name);
+        String command = "annotate service " + key.name() + " -n " + key.namespace() + " --overwrite "
+                + HomeNode.ANNOTATION + "=" + name;
+        return new Answer(Exit.WELL, List.of(command), List.of(new Plain(command)));
     }
 
     private Optional<String> obstacle(SeenService service, SeenNode node) {
@@ -380,35 +381,5 @@ public final class Answers {
                 .winnerIfAny();
         return winner.filter(other -> !other.equals(node.name()))
                 .map(other -> "other rules come first, and they prefer " + other);
-    }
-
-    /** The command that spreads the addresses evenly; {@code kubectl}'s arguments. */
-    public Answer spread() {
-        return commands("annotate services -A --field-selector spec.type=LoadBalancer --overwrite "
-                + HomeNode.ANNOTATION + "=");
-    }
-
-    private static Answer commands(String... lines) {
-        List<String> commands = List.of(lines);
-        return new Answer(
-                Exit.WELL, commands, commands.stream().<Block>map(Plain::new).toList());
-    }
-
-    /** One name a line, for completion. */
-    public Answer names(String kind) throws WrongQuestion {
-        List<String> names = switch (kind) {
-            case "services" ->
-                picture.services().stream().map(ServiceRow::name).sorted().toList();
-            case "nodes" -> picture.nodes().stream().map(NodeRow::name).sorted().toList();
-            case "addresses" ->
-                picture.services().stream()
-                        .flatMap(row -> row.addresses().stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
-            default -> throw WrongQuestion.malformed("kind is services, nodes or addresses");
-        };
-        return new Answer(
-                Exit.WELL, names, names.stream().<Block>map(Plain::new).toList());
     }
 }

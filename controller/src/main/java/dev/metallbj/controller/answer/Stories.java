@@ -11,7 +11,8 @@ import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
 import dev.metallbj.controller.overview.Moves;
 import dev.metallbj.controller.overview.Observed;
-import dev.metallbj.controller.overview.Picture;
+import dev.metallbj.controller.overview.Overview;
+import dev.metallbj.controller.overview.ServiceRows;
 import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.election.Electorate;
 import dev.metallbj.controller.overview.election.Grounds;
@@ -36,12 +37,11 @@ final class Stories {
     private static final int MOST_EVENTS = 50;
 
     private final Observed seen;
-    private final Picture picture;
+    private final ServiceRows rows;
 
-    /** @param picture all that is shown of what is seen */
-    Stories(Observed seen, Picture picture) {
+    Stories(Observed seen) {
         this.seen = seen;
-        this.picture = picture;
+        this.rows = new ServiceRows(seen);
     }
 
     /** Of a Service whose endpoints have been read. */
@@ -69,11 +69,7 @@ final class Stories {
 
     /** What is shown of a Service that there is. */
     ServiceRow row(SeenService service) {
-        String name = service.key().toString();
-        return picture.services().stream()
-                .filter(row -> row.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        return rows.of(service);
     }
 
     private static String title(ServiceRow row) {
@@ -124,7 +120,7 @@ final class Stories {
 
     /** Of a node. */
     Story of(SeenNode node) {
-        NodeRow row = picture.nodes().stream()
+        NodeRow row = Overview.of(seen, List.of()).nodes().stream()
                 .filter(one -> one.name().equals(node.name()))
                 .findFirst()
                 .orElseThrow();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** What is shown of the nodes. */
-final class NodeRows {
+public final class NodeRows {
     /** Why a node does not announce. */
     private record Obstacle(Level level, State state, String text) {}
 
@@ -32,9 +32,7 @@ final class NodeRows {
     private static NodeRow row(SeenNode node, Observed seen, int addresses) {
         Optional<SeenState> state = Optional.ofNullable(seen.states().get(node.name()));
         Optional<SeenSpeaker> pod = Optional.ofNullable(seen.speakers().get(node.name()));
-        List<Link> links = state.map(SeenState::links).orElse(List.of()).stream()
-                .map(one -> new Link(one.name(), one.mac(), one.up()))
-                .toList();
+
         Optional<Speaker> speaker = pod.map(one -> new Speaker(
                 one.pod(),
                 state.map(SeenState::version)
@@ -50,8 +48,16 @@ final class NodeRows {
                 announcesAnyway ? State.ANNOUNCES : obstacle.state,
                 announcesAnyway ? "" : obstacle.text,
                 addresses,
-                links,
+                links(node.name(), seen),
                 speaker);
+    }
+
+    /** The interfaces of a node, as its speaker reports them. */
+    public static List<Link> links(String node, Observed seen) {
+        return Optional.ofNullable(seen.states().get(node)).stream()
+                .flatMap(state -> state.links().stream())
+                .map(one -> new Link(one.name(), one.mac(), one.up()))
+                .toList();
     }
 
     private static Optional<Obstacle> obstacle(SeenNode node, Observed seen, Optional<SeenSpeaker> speaker) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What is shown of Services, each by itself. */
-final class ServiceRows {
+public final class ServiceRows {
     /** What a Service lacks, and what helps. */
     private record Lack(String text, String remedy) {
         /** The controller's words end with what helps, in a sentence of its own. */
@@ -41,11 +41,13 @@ final class ServiceRows {
     private final Observed seen;
     private Optional<Electorate> electorate = Optional.empty();
 
-    ServiceRows(Observed seen) {
+    /** Of one moment. */
+    public ServiceRows(Observed seen) {
         this.seen = seen;
     }
 
-    ServiceRow of(SeenService service) {
+    /** Costs what one Service costs, unless nobody answers for it. */
+    public ServiceRow of(SeenService service) {
         if (service.addresses().isEmpty()) {
             return waiting(service);
         }

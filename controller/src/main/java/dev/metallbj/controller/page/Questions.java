@@ -32,9 +32,7 @@ final class Questions {
             Map.entry("/why", this::why),
             Map.entry("/story", this::story),
             Map.entry("/what-if", this::whatIf),
-            Map.entry("/move", this::move),
-            Map.entry("/spread", _ -> now(Wanted.nothing()).spread()),
-            Map.entry("/names", query -> now(Wanted.nothing()).names(query.need("kind", "services"))));
+            Map.entry("/move", this::move));
 
     Questions(LiveCluster cluster) {
         this.cluster = cluster;

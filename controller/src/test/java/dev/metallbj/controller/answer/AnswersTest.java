@@ -185,14 +185,6 @@ class AnswersTest {
     }
 
     @Test
-    void namesForCompletion() throws WrongQuestion {
-        web();
-        is(Exit.WELL, "shop/web\n", answers().names("services"));
-        is(Exit.WELL, "a\nb\nc\n", answers().names("nodes"));
-        is(Exit.WELL, "192.0.2.1\n", answers().names("addresses"));
-    }
-
-    @Test
     void aWrongQuestionSaysWhatWouldBeRight() {
         web();
         assertEquals(

@@ -95,8 +95,6 @@ class StatusPageTest {
                 "/who                                | 400 | 'the parameter address is missing, for example address=192.0.2.1'",
                 "/who?address=x                      | 400 | 'address \"x\" is no IP address: write it as 192.0.2.1 or 2001:db8::1'",
                 "/what-if?node=z                     | 404 | 'there is no node z; the nodes are a, b, c'",
-                "/names?kind=nodes                   | 200 | a",
-                "/spread                             | 200 | annotate services -A --field-selector spec.type=LoadBalancer --overwrite metallb.io/home=",
             })
     void questions(String target, int status, String firstLine) throws IOException {
         Exchange answer = get(target);
