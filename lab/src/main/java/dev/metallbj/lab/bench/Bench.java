@@ -48,6 +48,10 @@ public final class Bench {
                     "rest",
                     "both programs at rest: one controller, three speakers that gossip, 1,300 Services",
                     new AtRest()),
+            Figure.of(
+                    "status-page",
+                    "the controller with 10,000 Services within 100m and 100 MiB, while somebody looks at the status page",
+                    new StatusPageCost()),
             Figure.of("heap", "heap that one more Service takes", new RetainedHeap()),
             Figure.quick("allocator", "the allocator alone: pairs of allocate and release", 15, new AllocatorSpeed()),
             Figure.of("planning", "deciding about all Services once, in memory", new PlanningSpeed()),
