@@ -35,6 +35,7 @@ class ArchitectureTest {
         "dev.metallbj.controller.doctor",
         "dev.metallbj.controller.lease.state..",
         "dev.metallbj.controller.overview",
+        "dev.metallbj.controller.overview.bgp..",
         "dev.metallbj.controller.overview.election..",
         "dev.metallbj.controller.overview.row..",
         "dev.metallbj.controller.overview.seen..",

@@ -17,6 +17,8 @@ import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.Overview;
 import dev.metallbj.controller.overview.Picture;
 import dev.metallbj.controller.overview.Words;
+import dev.metallbj.controller.overview.bgp.Routing;
+import dev.metallbj.controller.overview.bgp.Sessions;
 import dev.metallbj.controller.overview.election.Electorate;
 import dev.metallbj.controller.overview.row.Health;
 import dev.metallbj.controller.overview.row.Move;
@@ -24,7 +26,9 @@ import dev.metallbj.controller.overview.row.NodeRow;
 import dev.metallbj.controller.overview.row.NodeRow.Link;
 import dev.metallbj.controller.overview.row.PoolRow;
 import dev.metallbj.controller.overview.row.ServiceRow;
+import dev.metallbj.controller.overview.row.SessionChange;
 import dev.metallbj.controller.overview.seen.SeenNode;
+import dev.metallbj.controller.overview.seen.SeenRoute;
 import dev.metallbj.controller.overview.seen.SeenService;
 import dev.metallbj.election.Decision.Excluded;
 import java.time.Duration;
@@ -35,6 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Answers questions about one moment. */
 public final class Answers {
@@ -78,6 +83,7 @@ public final class Answers {
                 "",
                 List.of("NODE", "STATE", "ADDRESSES", "INTERFACES", "SPEAKER", "NOTE"),
                 nodes.stream().map(Answers::cells).toList()));
+        text.addAll(BgpText.sessions(Sessions.all(seen), this::age));
         if (!pools.isEmpty()) {
             text.add(new Table(
                     "",
@@ -169,8 +175,9 @@ public final class Answers {
     /** Who has an address. */
     public record Who(String address, String text, List<Holder> services) {}
 
-    /** A Service that has it, and who answers; empty where nobody does. */
-    public record Holder(String service, String node, List<Link> links, Optional<Instant> since) {}
+    /** A Service that has it, who answers in layer 2 (empty where nobody does), and the routes that BGP peers have. */
+    public record Holder(
+            String service, String node, List<Link> links, Optional<Instant> since, List<SeenRoute> routes) {}
 
     /** Which Service, node, interface and MAC; since when. */
     public Answer who(IpAddress address) {
@@ -180,7 +187,7 @@ public final class Answers {
             List<Link> links = NodeRows.links(row.node(), seen).stream()
                     .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
                     .toList();
-            holders.add(new Holder(row.name(), row.node(), links, row.since()));
+            holders.add(new Holder(row.name(), row.node(), links, row.since(), new Routing(service, seen).sent()));
         }
         if (holders.isEmpty()) {
             String free = stories.ofFree(address);
@@ -189,6 +196,18 @@ public final class Answers {
         }
         Holder first = holders.getFirst();
         boolean isAnswered = !first.node().isEmpty();
+        List<String> routedBy = holders.stream()
+                .flatMap(one -> one.routes().stream())
+                .map(SeenRoute::node)
+                .distinct()
+                .toList();
+        if (!isAnswered && !routedBy.isEmpty()) {
+            String routed = address + " is announced by BGP from " + Words.sorted(routedBy) + ".";
+            return new Answer(
+                    Exit.WELL,
+                    new Who(address.toString(), routed, holders),
+                    both(List.of(new Line(Level.OK, routed)), BgpText.routes(holders)));
+        }
         String title = isAnswered
                 ? first.node() + " answers for " + address + "."
                 : seen.knowsAnnouncements()
@@ -205,9 +224,15 @@ public final class Answers {
         return new Answer(
                 isAnswered ? Exit.WELL : Exit.WRONG,
                 new Who(address.toString(), title, holders),
-                List.of(
-                        new Line(isAnswered ? Level.OK : Level.ERROR, title),
-                        new Table("", List.of("SERVICE", "NODE", "INTERFACE", "MAC", "SINCE"), rows)));
+                both(
+                        List.of(
+                                new Line(isAnswered ? Level.OK : Level.ERROR, title),
+                                new Table("", List.of("SERVICE", "NODE", "INTERFACE", "MAC", "SINCE"), rows)),
+                        BgpText.routes(holders)));
+    }
+
+    private static <T> List<T> both(List<? extends T> first, List<? extends T> second) {
+        return Stream.<T>concat(first.stream(), second.stream()).toList();
     }
 
     /** As {@code kubectl} does it: {@code 5m}, {@code 3h}, {@code 12d}. */
@@ -285,6 +310,10 @@ public final class Answers {
             services.add(stories.service(key(row)));
         }
         WhatIf whatIf = WhatIf.of(node, rows, services, seen);
+        Exit exit = whatIf.leavesSomeSilent() || whatIf.takesLastRoute() ? Exit.WRONG : Exit.WELL;
+        if (rows.isEmpty() && !whatIf.routes().isEmpty()) {
+            return new Answer(exit, whatIf, BgpText.whatIf(whatIf));
+        }
         if (rows.isEmpty()) {
             return new Answer(
                     Exit.WELL,
@@ -293,23 +322,25 @@ public final class Answers {
         }
         boolean isSilent = whatIf.leavesSomeSilent();
         return new Answer(
-                isSilent ? Exit.WRONG : Exit.WELL,
+                exit,
                 whatIf,
-                List.of(
-                        new Line(
-                                isSilent ? Level.ERROR : Level.OK,
-                                Words.count(rows.size(), "Service") + " would move"
-                                        + (isSilent ? ", and nobody would answer for some." : ".")),
-                        new Table(
-                                "",
-                                List.of("SERVICE", "ADDRESSES", "IF DRAINED", "IF DEAD"),
-                                whatIf.moves().stream()
-                                        .map(line -> List.of(
-                                                line.service(),
-                                                String.join(",", line.addresses()),
-                                                nobody(line.drained()),
-                                                nobody(line.dead())))
-                                        .toList())));
+                both(
+                        List.of(
+                                new Line(
+                                        isSilent ? Level.ERROR : Level.OK,
+                                        Words.count(rows.size(), "Service") + " would move"
+                                                + (isSilent ? ", and nobody would answer for some." : ".")),
+                                new Table(
+                                        "",
+                                        List.of("SERVICE", "ADDRESSES", "IF DRAINED", "IF DEAD"),
+                                        whatIf.moves().stream()
+                                                .map(line -> List.of(
+                                                        line.service(),
+                                                        String.join(",", line.addresses()),
+                                                        nobody(line.drained()),
+                                                        nobody(line.dead())))
+                                                .toList())),
+                        BgpText.whatIf(whatIf)));
     }
 
     private static String nobody(String node) {
@@ -321,9 +352,13 @@ public final class Answers {
         return new ServiceKey(row.name().substring(0, slash), row.name().substring(slash + 1));
     }
 
-    /** The last moves. */
+    /** The last moves, then the last changes of BGP sessions. */
     public Answer history() {
         List<Move> moves = Moves.of(seen);
+        List<SessionChange> changes = Sessions.changes(seen);
+        if (moves.isEmpty() && !changes.isEmpty()) {
+            return new Answer(Exit.WELL, changes, BgpText.changes(changes));
+        }
         if (moves.isEmpty()) {
             return new Answer(
                     Exit.WELL,
@@ -332,22 +367,24 @@ public final class Answers {
         }
         return new Answer(
                 Exit.WELL,
-                moves,
-                List.of(new Table(
-                        "",
-                        List.of("TIME", "SERVICE", "ADDRESSES", "FROM", "TO", "CAUSE", "UNANSWERED"),
-                        moves.stream()
-                                .map(move -> List.of(
-                                        move.time()
-                                                .truncatedTo(ChronoUnit.SECONDS)
-                                                .toString(),
-                                        move.service(),
-                                        String.join(",", move.addresses()),
-                                        move.from(),
-                                        move.to(),
-                                        move.cause(),
-                                        move.silentMillis() == 0 ? "" : move.silentMillis() + "ms"))
-                                .toList())));
+                both(moves, changes),
+                both(
+                        List.of(new Table(
+                                "",
+                                List.of("TIME", "SERVICE", "ADDRESSES", "FROM", "TO", "CAUSE", "UNANSWERED"),
+                                moves.stream()
+                                        .map(move -> List.of(
+                                                move.time()
+                                                        .truncatedTo(ChronoUnit.SECONDS)
+                                                        .toString(),
+                                                move.service(),
+                                                String.join(",", move.addresses()),
+                                                move.from(),
+                                                move.to(),
+                                                move.cause(),
+                                                move.silentMillis() == 0 ? "" : move.silentMillis() + "ms"))
+                                        .toList())),
+                        BgpText.changes(changes)));
     }
 
     /** The command that brings a Service to a node; {@code kubectl}'s arguments. */
@@ -369,6 +406,10 @@ public final class Answers {
     private Optional<String> obstacle(SeenService service, SeenNode node) {
         if (service.addresses().isEmpty()) {
             return Optional.of("it has no address yet");
+        }
+        if (new Routing(service, seen).isBgpOnly()) {
+            return Optional.of(
+                    "moving is for layer 2, and it is announced only by BGP, where the routers choose the node");
         }
         Electorate electorate = Electorate.of(seen);
         for (Excluded excluded : electorate.excluded(service)) {

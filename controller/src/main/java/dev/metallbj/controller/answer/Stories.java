@@ -14,6 +14,7 @@ import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.Overview;
 import dev.metallbj.controller.overview.ServiceRows;
 import dev.metallbj.controller.overview.Words;
+import dev.metallbj.controller.overview.bgp.Routing;
 import dev.metallbj.controller.overview.election.Electorate;
 import dev.metallbj.controller.overview.election.Grounds;
 import dev.metallbj.controller.overview.row.Move;
@@ -52,13 +53,15 @@ final class Stories {
         if (!row.node().isEmpty() && electorate.decide(service) instanceof Decision.Announce announce) {
             grounds = Grounds.of(service, row.node(), announce, electorate, seen);
         }
+        Routing routing = new Routing(service, seen);
+        grounds = grounds.and(routing.grounds());
         return new Story(
                 About.service(service.key()),
                 row.level(),
                 title(row),
                 row.text(),
                 row.remedy(),
-                facts(service, row),
+                facts(service, row, routing),
                 grounds.rules(),
                 grounds.others().stream()
                         .map(one -> new Other(one.node(), one.text()))
@@ -74,14 +77,23 @@ final class Stories {
 
     private static String title(ServiceRow row) {
         return switch (row.state()) {
-            case ANNOUNCED -> row.name() + " is answered by " + row.node() + ".";
+            case ANNOUNCED -> row.name() + " is " + ways(row) + ".";
             case WAITING -> row.name() + " waits for an address.";
             case SILENT -> "Nobody answers for " + row.name() + ".";
             case UNKNOWN -> row.name() + " has an address, and who answers is not known.";
         };
     }
 
-    private static List<Fact> facts(SeenService service, ServiceRow row) {
+    private static String ways(ServiceRow row) {
+        String answered = "answered by " + row.node();
+        String routed = "announced by BGP from " + Words.list(row.routedBy());
+        if (row.routedBy().isEmpty()) {
+            return answered;
+        }
+        return row.node().isEmpty() ? routed : answered + ", and " + routed;
+    }
+
+    private static List<Fact> facts(SeenService service, ServiceRow row, Routing routing) {
         List<Fact> facts = new ArrayList<>();
         add(facts, "Addresses", String.join(", ", row.addresses()));
         add(facts, "Pool", row.pool());
@@ -91,7 +103,11 @@ final class Stories {
                 "Interfaces",
                 row.node().isEmpty() ? "" : row.links().isEmpty() ? "all" : String.join(", ", row.links()));
         add(facts, "Since", row.since().map(Object::toString).orElse(""));
-        add(facts, "Home", service.home().map(HomeNode::name).orElse(""));
+        facts.addAll(BgpText.facts(routing.sent()));
+        add(
+                facts,
+                "Home",
+                routing.isBgpOnly() ? "" : service.home().map(HomeNode::name).orElse(""));
         add(facts, "externalTrafficPolicy", service.isLocal() ? "Local" : "Cluster");
         return facts;
     }
@@ -140,6 +156,7 @@ final class Stories {
             add(facts, "Version", speaker.version());
         });
         row.links().forEach(link -> add(facts, link.name(), link.mac() + (link.up() ? "" : ", down")));
+        row.sessions().forEach(session -> facts.add(BgpText.fact(session)));
         Level level = problem.map(one -> one.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING)
                 .orElse(Level.OK)
                 .or(row.level());

@@ -10,7 +10,12 @@ import java.util.function.Supplier;
 /** Makes all checks. */
 public final class Doctor {
     private static final List<Consumer<Patient>> CHECKS = List.of(
-            InstallationCheck::look, SpeakerCheck::look, VersionCheck::look, ReportCheck::look, PoolCheck::look);
+            InstallationCheck::look,
+            SpeakerCheck::look,
+            VersionCheck::look,
+            ReportCheck::look,
+            PoolCheck::look,
+            BgpCheck::look);
 
     private static final Comparator<Finding> WORST_FIRST =
             Comparator.comparing(Finding::level).reversed().thenComparing(Finding::id);

@@ -3,19 +3,24 @@ package dev.metallbj.controller.doctor;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolReach;
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
 import dev.metallbj.controller.overview.Words;
+import dev.metallbj.controller.overview.seen.SeenAnnouncement;
+import dev.metallbj.controller.overview.seen.SeenBgp;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenPool;
+import dev.metallbj.controller.overview.seen.SeenRoute;
 import dev.metallbj.controller.overview.seen.SeenState;
 import dev.metallbj.election.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether pools and advertisements mean what they are meant to. */
@@ -29,17 +34,22 @@ final class PoolCheck {
         for (L2Advertisement one : config.advertisements()) {
             missingPools(patient, PoolReach.of(one, labels));
         }
+        SeenBgp bgp = patient.seen().bgp();
         for (Pool pool : config.pools()) {
             Level level = isUsed(patient.seen().pools().get(pool.name())) ? Level.ERROR : Level.WARNING;
-            List<L2Advertisement> advertisements = config.advertisementsOf(pool.name());
+            Map<String, List<LabelSelector>> advertisements = new TreeMap<>();
+            config.advertisementsOf(pool.name())
+                    .forEach(one -> advertisements.put("L2Advertisement " + one.name(), one.nodeSelectors()));
+            bgp.advertisementsOf(pool.name())
+                    .forEach(one -> advertisements.put("BGPAdvertisement " + one.name(), one.nodeSelectors()));
             if (advertisements.isEmpty()) {
                 patient.has(
                         level,
                         "no-advertisement",
                         About.pool(pool.name()),
                         "No advertisement for pool " + pool.name(),
-                        "No L2Advertisement selects it, so nobody answers for its addresses",
-                        "Create an L2Advertisement with spec.ipAddressPools: [" + pool.name() + "]");
+                        "No " + bgp.advertisementKinds() + " selects it, so nobody answers for its addresses",
+                        "Create an " + bgp.advertisementKinds() + " with spec.ipAddressPools: [" + pool.name() + "]");
             } else {
                 announcers(patient, pool, advertisements, level);
             }
@@ -80,13 +90,15 @@ final class PoolCheck {
     }
 
     /** Whether any node may announce the pool's addresses, as far as labels and speakers decide that. */
-    private static void announcers(Patient patient, Pool pool, List<L2Advertisement> advertisements, Level level) {
+    private static void announcers(
+            Patient patient, Pool pool, Map<String, List<LabelSelector>> nodeSelectors, Level level) {
         List<SeenNode> speaking = patient.seen().nodes().values().stream()
                 .filter(node -> patient.speaker(node.name()).isPresent())
                 .toList();
         List<SeenNode> selected = speaking.stream()
-                .filter(node -> advertisements.stream()
-                        .anyMatch(one -> one.selectsNode(node.view().labels())))
+                .filter(node -> nodeSelectors.values().stream()
+                        .anyMatch(
+                                one -> LabelSelector.anyOrNone(one, node.view().labels())))
                 .toList();
         if (speaking.isEmpty()) {
             return; // said of the speakers
@@ -97,15 +109,12 @@ final class PoolCheck {
                     "no-node",
                     About.pool(pool.name()),
                     "No node may announce pool " + pool.name(),
-                    "The nodeSelectors of L2Advertisement "
-                            + Words.sorted(advertisements.stream()
-                                    .map(L2Advertisement::name)
-                                    .toList())
+                    "The nodeSelectors of " + Words.sorted(nodeSelectors.keySet())
                             + " select no node with a ready speaker",
                     "Correct spec.nodeSelectors, or label a node so that it is selected: kubectl get nodes --show-labels");
         } else if (!patient.more().ignoresExclusion()
-                && !announcesFromExcluded(patient)
-                && selected.stream().allMatch(PoolCheck::isExcluded)) {
+                && selected.stream().allMatch(PoolCheck::isExcluded)
+                && !announcesFromExcluded(patient)) {
             patient.has(
                     level,
                     "excluded",
@@ -125,9 +134,14 @@ final class PoolCheck {
 
     /** Then speakers are told to, whether the DaemonSet can be read or not. */
     private static boolean announcesFromExcluded(Patient patient) {
-        return patient.seen().announcements().values().stream()
-                .flatMap(List::stream)
-                .map(one -> patient.seen().nodes().get(one.node()))
+        return Stream.concat(
+                        patient.seen().announcements().values().stream()
+                                .flatMap(List::stream)
+                                .map(SeenAnnouncement::node),
+                        patient.seen().bgp().routes().values().stream()
+                                .flatMap(List::stream)
+                                .map(SeenRoute::node))
+                .map(patient.seen().nodes()::get)
                 .anyMatch(node -> node != null && isExcluded(node));
     }
 

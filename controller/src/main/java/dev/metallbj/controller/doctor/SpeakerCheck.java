@@ -30,7 +30,9 @@ final class SpeakerCheck {
             return;
         }
         if (seen.speakers().isEmpty()) {
-            if (!seen.config().advertisements().isEmpty() && !seen.nodes().isEmpty()) {
+            if ((!seen.config().advertisements().isEmpty()
+                            || !seen.bgp().advertisements().isEmpty())
+                    && !seen.nodes().isEmpty()) {
                 patient.has(
                         Level.ERROR,
                         "no-speakers",

@@ -1,11 +1,15 @@
 package dev.metallbj.controller.overview;
 
 import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.controller.overview.bgp.Sessions;
 import dev.metallbj.controller.overview.row.NodeRow;
 import dev.metallbj.controller.overview.row.NodeRow.Link;
 import dev.metallbj.controller.overview.row.NodeRow.Speaker;
 import dev.metallbj.controller.overview.row.NodeRow.State;
 import dev.metallbj.controller.overview.seen.SeenNode;
+import dev.metallbj.controller.overview.seen.SeenSession;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import dev.metallbj.controller.overview.seen.SeenState;
 import dev.metallbj.election.NodeView;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** What is shown of the nodes. */
 public final class NodeRows {
@@ -42,14 +47,16 @@ public final class NodeRows {
         Obstacle obstacle = obstacle(node, seen, pod)
                 .orElse(new Obstacle(Level.OK, addresses > 0 ? State.ANNOUNCES : State.READY, ""));
         boolean announcesAnyway = addresses > 0 && obstacle.level == Level.OK;
+        List<SeenSession> sessions = Sessions.of(node.name(), seen);
         return new NodeRow(
                 node.name(),
-                obstacle.level,
+                obstacle.level.or(sessions.stream().allMatch(SeenSession::isUp) ? Level.OK : Level.WARNING),
                 announcesAnyway ? State.ANNOUNCES : obstacle.state,
                 announcesAnyway ? "" : obstacle.text,
                 addresses,
                 links(node.name(), seen),
-                speaker);
+                speaker,
+                sessions);
     }
 
     /** The interfaces of a node, as its speaker reports them. */
@@ -77,11 +84,15 @@ public final class NodeRows {
         if (node.view().labels().containsKey(NodeView.EXCLUDE_LABEL)) {
             return out(Level.OK, "Its label " + NodeView.EXCLUDE_LABEL + " keeps it from announcing.");
         }
-        List<L2Advertisement> advertisements = seen.config().advertisements();
-        if (!advertisements.isEmpty()
-                && advertisements.stream()
-                        .noneMatch(one -> one.selectsNode(node.view().labels()))) {
-            return out(Level.OK, "No L2Advertisement selects it.");
+        List<List<LabelSelector>> selectors = Stream.concat(
+                        seen.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
+                        seen.bgp().advertisements().stream().map(Advertisement::nodeSelectors))
+                .toList();
+        if (!selectors.isEmpty()
+                && selectors.stream()
+                        .noneMatch(
+                                one -> LabelSelector.anyOrNone(one, node.view().labels()))) {
+            return out(Level.OK, "No " + seen.bgp().advertisementKinds() + " selects it.");
         }
         return node.view().unschedulable()
                 ? Optional.of(

@@ -5,6 +5,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.overview.seen.Installation;
 import dev.metallbj.controller.overview.seen.MissingRight;
 import dev.metallbj.controller.overview.seen.SeenAnnouncement;
+import dev.metallbj.controller.overview.seen.SeenBgp;
 import dev.metallbj.controller.overview.seen.SeenEvent;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenPool;
@@ -31,6 +32,7 @@ import java.util.Map;
  * @param events the last ones of this installation, newest first; at most a thousand, and the same object as long as they are the same
  * @param endpoints only of Services that were asked for
  * @param missing what may not be read, so that its part here is empty
+ * @param bgp peers, sessions and routes
  */
 public record Observed(
         Instant time,
@@ -44,7 +46,8 @@ public record Observed(
         Map<String, SeenState> states,
         List<SeenEvent> events,
         Map<ServiceKey, Endpoints> endpoints,
-        List<MissingRight> missing) {
+        List<MissingRight> missing,
+        SeenBgp bgp) {
 
     /** Whether speakers' reports about who announces can be read; otherwise {@link #announcements} is empty and says nothing. */
     public boolean knowsAnnouncements() {
@@ -74,6 +77,7 @@ public record Observed(
                 states,
                 otherEvents,
                 otherEndpoints,
-                missing);
+                missing,
+                bgp);
     }
 }

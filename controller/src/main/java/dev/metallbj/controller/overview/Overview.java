@@ -1,9 +1,11 @@
 package dev.metallbj.controller.overview;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.overview.bgp.Sessions;
 import dev.metallbj.controller.overview.row.Health;
 import dev.metallbj.controller.overview.row.Move;
 import dev.metallbj.controller.overview.row.NodeRow;
+import dev.metallbj.controller.overview.row.PeerRow;
 import dev.metallbj.controller.overview.row.PoolRow;
 import dev.metallbj.controller.overview.row.ServiceRow;
 import dev.metallbj.controller.overview.seen.SeenEvent;
@@ -38,6 +40,7 @@ public final class Overview {
     private final Revised<ServiceRow> services = new Revised<>();
     private final Revised<NodeRow> nodes = new Revised<>();
     private final Revised<PoolRow> pools = new Revised<>();
+    private final Revised<PeerRow> peers = new Revised<>();
     private final Revised<Finding> findings = new Revised<>();
     private final Revised<Move> moves = new Revised<>();
     private List<SeenEvent> events = List.of();
@@ -93,6 +96,7 @@ public final class Overview {
         }
         nodes.replace(NodeRows.of(seen, tally::addressesOf), revision);
         pools.replace(PoolRows.of(seen), revision);
+        peers.replace(Sessions.rows(seen), revision);
         Map<String, Finding> byId = new LinkedHashMap<>();
         found.forEach(finding -> byId.put(finding.id(), finding));
         findings.replace(byId, revision);
@@ -180,6 +184,7 @@ public final class Overview {
                 health,
                 nodes.changedAfter(after),
                 pools.changedAfter(after),
+                peers.changedAfter(after),
                 services.changedBetween(after, last),
                 findings.changedAfter(after),
                 moves.changedBetween(after, last),
@@ -189,6 +194,7 @@ public final class Overview {
                                 services.goneAfter(after),
                                 nodes.goneAfter(after),
                                 pools.goneAfter(after),
+                                peers.goneAfter(after),
                                 findings.goneAfter(after)));
     }
 
@@ -203,6 +209,7 @@ public final class Overview {
                     && services.remembers(number)
                     && nodes.remembers(number)
                     && pools.remembers(number)
+                    && peers.remembers(number)
                     && findings.remembers(number);
             return isTold ? Optional.of(number) : Optional.empty();
         } catch (NumberFormatException anything) {

@@ -3,6 +3,7 @@ package dev.metallbj.controller.overview;
 import dev.metallbj.controller.overview.row.Health;
 import dev.metallbj.controller.overview.row.Move;
 import dev.metallbj.controller.overview.row.NodeRow;
+import dev.metallbj.controller.overview.row.PeerRow;
 import dev.metallbj.controller.overview.row.PoolRow;
 import dev.metallbj.controller.overview.row.ServiceRow;
 import java.util.List;
@@ -19,12 +20,14 @@ public record Picture(
         Health health,
         List<NodeRow> nodes,
         List<PoolRow> pools,
+        List<PeerRow> peers,
         List<ServiceRow> services,
         List<Finding> findings,
         List<Move> moves,
         Gone gone) {
     /** What has been and is no more, by name or id. */
-    public record Gone(List<String> services, List<String> nodes, List<String> pools, List<String> findings) {
-        static final Gone NOTHING = new Gone(List.of(), List.of(), List.of(), List.of());
+    public record Gone(
+            List<String> services, List<String> nodes, List<String> pools, List<String> peers, List<String> findings) {
+        static final Gone NOTHING = new Gone(List.of(), List.of(), List.of(), List.of(), List.of());
     }
 }

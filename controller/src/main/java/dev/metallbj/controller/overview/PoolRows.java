@@ -31,8 +31,10 @@ final class PoolRows {
         if (isFull(ipv4) || isFull(ipv6)) {
             text = "No " + (isFull(ipv4) && isFull(ipv6) ? "" : isFull(ipv4) ? "IPv4 " : "IPv6 ")
                     + "address is left: add some to the pool before the next Service needs one.";
-        } else if (seen.config().advertisementsOf(pool.name()).isEmpty()) {
-            text = "No L2Advertisement is for this pool, so nobody answers for its addresses: create one.";
+        } else if (seen.config().advertisementsOf(pool.name()).isEmpty()
+                && seen.bgp().advertisementsOf(pool.name()).isEmpty()) {
+            text = "No " + seen.bgp().advertisementKinds()
+                    + " is for this pool, so nobody answers for its addresses: create one.";
         }
         return new PoolRow(
                 pool.name(),

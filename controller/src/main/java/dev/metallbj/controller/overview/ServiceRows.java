@@ -1,5 +1,6 @@
 package dev.metallbj.controller.overview;
 
+import dev.metallbj.controller.overview.bgp.Routing;
 import dev.metallbj.controller.overview.election.Electorate;
 import dev.metallbj.controller.overview.election.Silence;
 import dev.metallbj.controller.overview.row.ServiceRow;
@@ -52,23 +53,29 @@ public final class ServiceRows {
             return waiting(service);
         }
         Optional<SeenAnnouncement> announcement = announcement(service, seen);
-        if (announcement.isPresent()) {
-            return announced(service, announcement.get());
+        Routing routing = new Routing(service, seen);
+        List<String> routedBy = routing.nodes();
+        Optional<Lack> cutOff = routing.cutOff().map(silence -> new Lack(silence.text(), silence.remedy()));
+        if (announcement.isPresent() || !routedBy.isEmpty()) {
+            return announced(service, announcement, routedBy, cutOff);
         }
         if (!seen.knowsAnnouncements()) {
             return row(service, Level.OK, State.UNKNOWN, new Lack("", ""));
         }
-        Silence silence = silence(service);
+        Silence silence = routing.cutOff().orElseGet(() -> silence(service, routing));
         return row(service, silence.level(), State.SILENT, new Lack(silence.text(), silence.remedy()));
     }
 
-    private Silence silence(SeenService service) {
+    private Silence silence(SeenService service, Routing routing) {
         if (!seen.endpoints().containsKey(service.key())) {
             return new Silence(
                     Level.ERROR,
                     "No node answers for it.",
                     "Its Events and endpoints say why: kubectl describe service "
                             + service.key().name() + " -n " + service.key().namespace());
+        }
+        if (routing.isBgpOnly()) {
+            return routing.silence();
         }
         // For all silent Services together: it takes a look at every node.
         Electorate present = electorate.orElseGet(() -> Electorate.of(seen));
@@ -108,14 +115,18 @@ public final class ServiceRows {
         return speaker != null && speaker.isReady();
     }
 
-    private ServiceRow announced(SeenService service, SeenAnnouncement announcement) {
-        Lack lack = new Lack("", "");
+    private ServiceRow announced(
+            SeenService service,
+            Optional<SeenAnnouncement> announcement,
+            List<String> routedBy,
+            Optional<Lack> cutOff) {
+        String node = announcement.map(SeenAnnouncement::node).orElse("");
+        Lack lack = cutOff.orElse(new Lack("", ""));
         if (!service.waitsFor().isEmpty()) {
             lack = Lack.of(service);
-        } else if (!seen.speakers().isEmpty() && !speaks(announcement.node(), seen)) {
+        } else if (!node.isEmpty() && !seen.speakers().isEmpty() && !speaks(node, seen)) {
             lack = new Lack(
-                    "The speaker of " + announcement.node()
-                            + " is not ready, so other nodes answer in its name until it is back.",
+                    "The speaker of " + node + " is not ready, so other nodes answer in its name until it is back.",
                     "Look at the speaker's Pod there, if it does not come back by itself.");
         }
         return new ServiceRow(
@@ -124,10 +135,11 @@ public final class ServiceRows {
                 State.ANNOUNCED,
                 service.addresses(),
                 service.pool(),
-                announcement.node(),
-                announcement.links(),
-                Optional.of(announcement.since()),
+                node,
+                announcement.map(SeenAnnouncement::links).orElse(List.of()),
+                announcement.map(SeenAnnouncement::since),
                 home(service),
+                routedBy,
                 lack.text(),
                 lack.remedy());
     }
@@ -143,6 +155,7 @@ public final class ServiceRows {
                 List.of(),
                 Optional.empty(),
                 home(service),
+                List.of(),
                 lack.text(),
                 lack.remedy());
     }

@@ -14,7 +14,7 @@ final class Tally {
     private final Map<State, Integer> states = new EnumMap<>(State.class);
     private final Map<String, Integer> byNode = new HashMap<>();
 
-    /** Of the shared ones: {@code node address}, with an empty node where none answers. */
+    /** How many Services have a shared address, by {@code group address}. */
     private final Map<String, Integer> sharers = new HashMap<>();
 
     private int addresses;
@@ -62,10 +62,7 @@ final class Tally {
 
     private void count(ServiceRow row, boolean isShared, int change) {
         states.merge(row.state(), change, Integer::sum);
-        int own = 0;
-        for (String address : row.addresses()) {
-            own += !isShared || isFirst(row.node() + " " + address, change) ? change : 0;
-        }
+        int own = distinct(row, row.state() == State.ANNOUNCED ? "answered" : "unanswered", isShared, change);
         addresses += own;
         if (row.state() == State.SILENT) {
             silent += row.level() == Level.ERROR ? own : 0;
@@ -73,9 +70,23 @@ final class Tally {
         } else if (row.state() == State.ANNOUNCED && row.level() != Level.OK) {
             flawed += change;
         }
-        if (!row.node().isEmpty() && own != 0) {
-            byNode.merge(row.node(), own, Integer::sum);
+        if (!row.node().isEmpty() && !row.routedBy().contains(row.node())) {
+            countAt(row.node(), row, isShared, change);
         }
+        row.routedBy().forEach(node -> countAt(node, row, isShared, change));
+    }
+
+    private void countAt(String node, ServiceRow row, boolean isShared, int change) {
+        byNode.merge(node, distinct(row, "at " + node, isShared, change), Integer::sum);
+    }
+
+    /** By how much the number of different addresses in a group changes. */
+    private int distinct(ServiceRow row, String group, boolean isShared, int change) {
+        int own = 0;
+        for (String address : row.addresses()) {
+            own += !isShared || isFirst(group + " " + address, change) ? change : 0;
+        }
+        return own;
     }
 
     /** Whether nobody else has it: before this one came, or after it went. */

@@ -14,6 +14,7 @@ import dev.metallbj.controller.overview.Picture;
 import dev.metallbj.controller.overview.row.Health;
 import dev.metallbj.controller.overview.row.Move;
 import dev.metallbj.controller.overview.row.NodeRow;
+import dev.metallbj.controller.overview.row.PeerRow;
 import dev.metallbj.controller.overview.row.PoolRow;
 import dev.metallbj.controller.overview.row.ServiceRow;
 import dev.metallbj.controller.overview.watch.LiveCluster;
@@ -121,6 +122,7 @@ public final class StatusPage {
             Health health,
             List<NodeRow> nodes,
             List<PoolRow> pools,
+            List<PeerRow> peers,
             List<ServiceRow> services,
             List<Finding> findings,
             List<Move> moves,
@@ -144,6 +146,7 @@ public final class StatusPage {
                                     picture.health(),
                                     picture.nodes(),
                                     picture.pools(),
+                                    picture.peers(),
                                     picture.services(),
                                     picture.findings(),
                                     picture.moves(),

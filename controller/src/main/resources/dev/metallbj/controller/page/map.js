@@ -1,4 +1,5 @@
 // The nodes side by side, each with the addresses it answers for. An address that moves is seen going from one to the other.
+import { sessionLine } from "./bgp.js";
 import { element, fill } from "./dom.js";
 import { known } from "./model.js";
 import { count, counted, link, sign } from "./words.js";
@@ -13,7 +14,9 @@ const inOrder = (a, b) => (a.order < b.order ? -1 : a.order > b.order ? 1 : a.na
 /** The Services of each node, by its name. */
 export function servicesByNode() {
   const services = new Map([...known.nodes.keys()].map(name => [name, []]));
-  for (const service of known.services.values()) services.get(service.node)?.push(service);
+  for (const service of known.services.values()) {
+    for (const node of new Set([service.node, ...service.routedBy])) services.get(node)?.push(service);
+  }
   services.forEach(list => list.sort(inOrder));
   return services;
 }
@@ -30,7 +33,9 @@ export function drawNodes(list, nodes, limit) {
   for (const row of list.children) {
     const all = services.get(row.key), more = all.length - limit;
     row.querySelector("small").textContent = [counted(all.length, "Service"), ...row.item.links.map(({ name, up }) => (up ? name : `${name} is down`))].join(", ");
-    fill(row.querySelector("ul"), (more > 0 ? all.toSorted((a, b) => place(a) - place(b)) : all).slice(0, limit), service => service.name, drawAddress, rows);
+    const key = ({ name, node }) => (node === row.key ? name : `${name} ${row.key}`); // by BGP it stands under many nodes, and does not travel
+    const shown = (more > 0 ? all.toSorted((a, b) => place(a) - place(b)) : all).slice(0, limit);
+    fill(row.querySelector("ul"), shown.map(service => ({ ...service, way: way(service, row.key) })), key, drawAddress, rows);
     row.querySelector(".more").replaceChildren(more > 0 ? link("node", row.key, `and ${count(more)} more`) : "");
   }
   for (const [name, row] of rows) if (!row.isConnected) rows.delete(name);
@@ -38,17 +43,21 @@ export function drawNodes(list, nodes, limit) {
 }
 
 function drawNode(row, node) {
-  if (!row.firstChild) row.append(element("h3"), element("small"), element("p"), element("ul"), element("p", { className: "more" }));
-  const [title, , text] = row.children;
+  if (!row.firstChild) row.append(element("h3"), element("small"), element("p"), element("div", { className: "sessions" }), element("ul"), element("p", { className: "more" }));
+  const [title, , text, sessions] = row.children;
   row.className = node.level;
   title.replaceChildren(node.level === "ok" ? "" : sign(node.level), link("node", node.name));
   text.textContent = node.text ?? "";
+  sessions.replaceChildren(...node.sessions.map(sessionLine));
 }
+
+/** Layer 2 alone needs no word. */
+const way = ({ node, routedBy }, here) => (!routedBy.includes(here) ? "" : node === here ? " L2 + BGP" : " BGP");
 
 function drawAddress(row, service) {
   row.className = service.level;
   row.replaceChildren(link("service", service.name, [
-    element("b", {}, service.level === "ok" ? "" : sign(service.level), service.addresses.join("\n")), " ", element("span", {}, service.name)]));
+    element("b", {}, service.level === "ok" ? "" : sign(service.level), service.addresses.join("\n"), service.way && element("i", {}, service.way)), " ", element("span", {}, service.name)]));
 }
 
 /** Where motion is not wanted the address is only marked. */

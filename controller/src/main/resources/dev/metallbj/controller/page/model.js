@@ -9,13 +9,13 @@ const MOVES = 1000;
  * the controller last answered (times by performance.now()), and `failure` why it does not, or "".
  */
 export const known = {
-  services: new Map(), nodes: new Map(), pools: new Map(), findings: new Map(), moves: [], moved: new Map(),
+  services: new Map(), nodes: new Map(), pools: new Map(), peers: new Map(), findings: new Map(), moves: [], moved: new Map(),
   health: null, version: "", reopen: "kubectl -n metallb-system port-forward deployment/metallb-controller 7480", revision: "", answered: 0, failure: "",
 };
 
 /** Takes an answer over. */
 function learn(answer) {
-  for (const kind of ["services", "nodes", "pools", "findings"]) {
+  for (const kind of ["services", "nodes", "pools", "peers", "findings"]) {
     const objects = known[kind], key = kind === "findings" ? "id" : "name", told = answer[kind] ?? [];
     const names = new Set(told.map(object => object[key]));
     const gone = answer.whole ? [...objects.keys()].filter(name => !names.has(name)) : answer.gone?.[kind] ?? [];

@@ -1,4 +1,5 @@
 // Draws what is known, each part when it changed, and only as much as one looks at.
+import { drawChange, drawPeer, sessionChanges } from "./bgp.js";
 import { element, fill } from "./dom.js";
 import { drawNodes } from "./map.js";
 import { follow, known } from "./model.js";
@@ -100,10 +101,11 @@ function drawFound() {
   some("found", items, 20, (list, shown) => list.replaceChildren(...shown.map(item => element("li", {}, foundLine(item)))));
 }
 
-function foundLine({ name, addresses, node, text, unknown }) {
+function foundLine({ name, addresses, node, routedBy, text, unknown }) {
   if (unknown) return link("address", unknown, `What is ${unknown}?`);
   if (!Array.isArray(addresses)) return [link("node", name), " is a node"];
-  return [element("b", {}, addresses.join(" ") || "no address"), " ", link("service", name), " ", element("small", {}, node ? ["answered by ", link("node", node)] : text)];
+  const otherwise = routedBy.length ? `announced by BGP from ${counted(routedBy.length, "node")}` : text;
+  return [element("b", {}, addresses.join(" ") || "no address"), " ", link("service", name), " ", element("small", {}, node ? ["answered by ", link("node", node)] : otherwise)];
 }
 
 function drawAll() {
@@ -114,7 +116,11 @@ function drawAll() {
   const many = nodes.length > 6; // then what happened comes first, because the map is longer than a screen
   if (many !== (at("nodes").previousElementSibling === at("below"))) at("nodes")[many ? "before" : "after"](at("below"));
   some("nodes", nodes, 60, (list, items) => drawNodes(list, items, many ? 4 : 15));
-  some("moves", groupMoves(known.moves), 10, (list, items) => fill(list, items, move => move.id, drawMove));
+  const happened = [...groupMoves(known.moves), ...sessionChanges()].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  some("moves", happened, 10, (list, items) => fill(list, items, one => one.id, (row, one) => (one.peer ? drawChange : drawMove)(row, one)));
+  at("peers").hidden = known.peers.size === 0;
+  const peers = [...known.peers.values()].sort((a, b) => worst(a, b) || a.name.localeCompare(b.name));
+  some("peers", peers, 10, (list, items) => fill(list, items, peer => peer.name, drawPeer));
   some("pools", [...known.pools.values()].sort(worst), 10, (list, items) => fill(list, items, pool => pool.name, drawPool));
   drawFound();
   showStory();

@@ -11,6 +11,7 @@ import dev.metallbj.controller.overview.Finding;
 import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.seen.Installation;
 import dev.metallbj.controller.overview.seen.SeenAnnouncement;
+import dev.metallbj.controller.overview.seen.SeenBgp;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenPool;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
@@ -92,7 +93,8 @@ final class Ward {
                 states,
                 List.of(),
                 Map.of(),
-                List.of());
+                List.of(),
+                SeenBgp.NONE);
         return new Doctor(() -> examination).findings(seen);
     }
 

@@ -10,6 +10,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.overview.seen.Installation;
 import dev.metallbj.controller.overview.seen.MissingRight;
 import dev.metallbj.controller.overview.seen.SeenAnnouncement;
+import dev.metallbj.controller.overview.seen.SeenBgp;
 import dev.metallbj.controller.overview.seen.SeenEvent;
 import dev.metallbj.controller.overview.seen.SeenEvent.SeenMove;
 import dev.metallbj.controller.overview.seen.SeenNode;
@@ -43,6 +44,8 @@ public final class MadeUpCluster {
     public final Map<ServiceKey, Endpoints> endpoints = new HashMap<>();
     public final List<SeenEvent> events = new ArrayList<>();
     public final List<MissingRight> missing = new ArrayList<>();
+    public SeenBgp bgp = SeenBgp.NONE;
+    public boolean hasLayer2 = true;
 
     public MadeUpCluster() {
         for (String name : List.of("a", "b", "c")) {
@@ -137,14 +140,17 @@ public final class MadeUpCluster {
                 speakers,
                 new Config(
                         List.of(new Pool("home", Map.of(), List.of(range), true, false, Optional.empty())),
-                        List.of(new L2Advertisement(
-                                "all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of()))),
+                        !hasLayer2
+                                ? List.of()
+                                : List.of(new L2Advertisement(
+                                        "all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of()))),
                 Map.of("home", new SeenPool(services.size(), 256 - services.size(), 0, 0)),
                 services,
                 announcements,
                 states,
                 events,
                 endpoints,
-                missing);
+                missing,
+                bgp);
     }
 }

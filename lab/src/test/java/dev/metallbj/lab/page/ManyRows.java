@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** What the status page is told of a cluster of any size, of which one Service after the other moves. Any thread. */
 final class ManyRows implements LiveCluster {
     private static final Instant START = Instant.parse("2026-01-01T10:00:00Z");
-    private static final Picture.Gone NOTHING = new Picture.Gone(List.of(), List.of(), List.of(), List.of());
+    private static final Picture.Gone NOTHING = new Picture.Gone(List.of(), List.of(), List.of(), List.of(), List.of());
 
     private final int nodes;
     private final List<ServiceRow> services = new ArrayList<>();
@@ -48,7 +48,18 @@ final class ManyRows implements LiveCluster {
         List<String> addresses = node.isEmpty() ? List.of() : List.of("198.18." + i / 256 + "." + i % 256);
         String remedy = text.isEmpty() ? "" : "Add addresses to it.";
         return new ServiceRow(
-                name(i), level, state, addresses, "home", node, List.of(), Optional.of(START), node, text, remedy);
+                name(i),
+                level,
+                state,
+                addresses,
+                "home",
+                node,
+                List.of(),
+                Optional.of(START),
+                node,
+                List.of(),
+                text,
+                remedy);
     }
 
     /** The Service of this number goes to another node; returns its name. */
@@ -76,6 +87,7 @@ final class ManyRows implements LiveCluster {
                                 Optional.empty(),
                                 ""))
                         : List.of(),
+                List.of(),
                 List.copyOf(isWhole ? services : changes.subList(Integer.parseInt(revision), changes.size())),
                 List.of(),
                 List.of(),
@@ -83,7 +95,8 @@ final class ManyRows implements LiveCluster {
     }
 
     private static NodeRow node(int i) {
-        return new NodeRow("node-" + i, Level.OK, NodeRow.State.ANNOUNCES, "", 1, List.of(), Optional.empty());
+        return new NodeRow(
+                "node-" + i, Level.OK, NodeRow.State.ANNOUNCES, "", 1, List.of(), Optional.empty(), List.of());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Why a Service is announced by its node, and not by another.
@@ -103,6 +104,13 @@ public record Grounds(List<String> rules, List<NotThere> others) {
             }
         }
         return new Grounds(rules(about, decision), others);
+    }
+
+    /** These, then those. */
+    public Grounds and(Grounds more) {
+        return new Grounds(
+                Stream.concat(rules.stream(), more.rules.stream()).toList(),
+                Stream.concat(others.stream(), more.others.stream()).toList());
     }
 
     private static List<String> rules(Case about, Announce decision) {

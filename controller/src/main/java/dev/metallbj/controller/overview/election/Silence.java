@@ -38,6 +38,16 @@ public record Silence(Level level, String text, String remedy) {
         };
     }
 
+    /** Of a Service that has nothing to serve. */
+    public static Silence withoutEndpoints(SeenService service) {
+        return new Silence(
+                Level.WARNING,
+                "It has no endpoint that can serve, so nobody answers for it.",
+                "Start Pods that its selector matches, or make them ready: kubectl get endpointslices -n "
+                        + service.key().namespace() + " -l kubernetes.io/service-name="
+                        + service.key().name());
+    }
+
     private static Silence ofWinner(String winner, Observed seen) {
         SeenSpeaker speaker = seen.speakers().get(winner);
         return new Silence(
@@ -51,13 +61,7 @@ public record Silence(Level level, String text, String remedy) {
 
     private static Silence ofNobody(SeenService service, ServiceView view, Nobody nobody, Observed seen) {
         return switch (nobody.reason()) {
-            case NO_ENDPOINTS ->
-                new Silence(
-                        Level.WARNING,
-                        "It has no endpoint that can serve, so nobody answers for it.",
-                        "Start Pods that its selector matches, or make them ready: kubectl get endpointslices -n "
-                                + service.key().namespace() + " -l kubernetes.io/service-name="
-                                + service.key().name());
+            case NO_ENDPOINTS -> withoutEndpoints(service);
             case IP_NOT_ALLOWED ->
                 new Silence(
                         Level.ERROR,

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.overview.row;
 
 import dev.metallbj.controller.overview.Level;
+import dev.metallbj.controller.overview.seen.SeenSession;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param addresses how many it answers for; one that several Services share is one
  * @param links its interfaces, as its speaker reports them
  * @param speaker the Pod there; empty without one
+ * @param sessions its BGP sessions
  */
 public record NodeRow(
         String name,
@@ -20,7 +22,8 @@ public record NodeRow(
         String text,
         int addresses,
         List<Link> links,
-        Optional<Speaker> speaker) {
+        Optional<Speaker> speaker,
+        List<SeenSession> sessions) {
     /** What it does. */
     public enum State {
         /** It answers for addresses. */

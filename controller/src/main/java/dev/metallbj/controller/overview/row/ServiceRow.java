@@ -11,10 +11,11 @@ import java.util.Optional;
  *
  * @param name {@code namespace/name}
  * @param pool that its addresses are from; empty without any
- * @param node that answers for them; empty when none does, or it is not known
+ * @param node that answers for them in layer 2; empty when none does, or it is not known
  * @param links the interfaces on which it answers; none = all of them
  * @param since when that node began
  * @param home the node where they are at home; empty when there is none
+ * @param routedBy the nodes from which a router learns them by BGP
  * @param text what is not as it should be, and why; empty when all is
  * @param remedy what helps
  */
@@ -28,11 +29,12 @@ public record ServiceRow(
         List<String> links,
         Optional<Instant> since,
         String home,
+        List<String> routedBy,
         String text,
         String remedy) {
     /** How far it has come. */
     public enum State {
-        /** A node answers for its addresses. */
+        /** A node answers for its addresses, or a router has a route to them. */
         ANNOUNCED,
         /** It has no address. */
         WAITING,
@@ -59,6 +61,7 @@ public record ServiceRow(
                 links,
                 since,
                 home,
+                routedBy,
                 "A node is about to answer.",
                 "");
     }

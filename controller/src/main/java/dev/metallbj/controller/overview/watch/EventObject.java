@@ -103,6 +103,11 @@ final class EventObject extends BriefObject implements Namespaced {
         return isOurs;
     }
 
+    /** Whether it says that a node announces by BGP: every node says so, and nothing moves. */
+    boolean isRouteAnnounced() {
+        return reason.equals(ASSIGNED) && message.contains("protocol \"bgp\"");
+    }
+
     /** When it was said last. */
     Instant time() {
         return time;
@@ -122,7 +127,7 @@ final class EventObject extends BriefObject implements Namespaced {
 
     private Optional<SeenMove> move() {
         Matcher node = NODE.matcher(message);
-        if (!reason.equals(ASSIGNED) || !node.find()) {
+        if (!reason.equals(ASSIGNED) || isRouteAnnounced() || !node.find()) {
             return Optional.empty();
         }
         String to = node.group(1).intern();

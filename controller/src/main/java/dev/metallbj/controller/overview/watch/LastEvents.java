@@ -35,6 +35,9 @@ final class LastEvents implements Feed.Sink<EventObject> {
 
     @Override
     public synchronized void put(EventObject event) {
+        if (event.isRouteAnnounced()) {
+            return; // they would crowd out the moves
+        }
         remove(event);
         Place place = new Place(event.time(), event.key());
         places.put(event.key(), place);

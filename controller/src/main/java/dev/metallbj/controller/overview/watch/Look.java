@@ -5,6 +5,7 @@ import dev.metallbj.controller.overview.Finding;
 import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.Overview;
 import dev.metallbj.controller.overview.Picture;
+import dev.metallbj.controller.overview.bgp.Sessions;
 import dev.metallbj.controller.overview.seen.SeenEvent;
 import dev.metallbj.election.Endpoints;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -171,17 +172,19 @@ final class Look implements AutoCloseable {
         seen.nodes().values().forEach(node -> alive.add(node.name() + (node.isReady() ? " ready" : "")));
         seen.speakers().values().stream().filter(one -> one.isReady()).forEach(one -> alive.add(" " + one.node()));
         alive.add(seen.knowsAnnouncements() ? " known" : "");
+        Sessions.all(seen).stream()
+                .filter(one -> !one.isUp())
+                .forEach(one -> alive.add(one.node() + " without " + one.peer()));
         return alive;
     }
 
-    /** Why nobody answers is mostly a matter of endpoints. Returns the Services about which something else is known now. */
+    /** Why nobody answers is mostly a matter of endpoints. Returns the Services to be explained anew: advertisements and peers may have changed too. */
     private Set<ServiceKey> readSilent(Instant now) {
-        Set<ServiceKey> others = new HashSet<>();
         Set<ServiceKey> silent = overview.silent();
         endpoints.keySet().retainAll(silent);
         boolean areFew = areReadable && silent.size() <= READ_AT_ONCE && endpoints.size() < silent.size();
         if (silent.isEmpty() || !areFew && now.isBefore(readEndpoints.plus(BETWEEN_READINGS))) {
-            return others;
+            return Set.of();
         }
         readEndpoints = now;
         List<ServiceKey> some = new ArrayList<>();
@@ -193,12 +196,10 @@ final class Look implements AutoCloseable {
         Map<ServiceKey, Endpoints> read = read(some);
         areReadable = !read.isEmpty();
         read.forEach((service, present) -> {
-            if (!present.equals(endpoints.remove(service))) {
-                others.add(service);
-            }
+            endpoints.remove(service);
             endpoints.put(service, present);
         });
-        return others;
+        return read.keySet();
     }
 
     @Override

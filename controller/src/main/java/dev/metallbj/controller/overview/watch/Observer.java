@@ -6,6 +6,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.overview.Observed;
 import dev.metallbj.controller.overview.seen.Installation;
+import dev.metallbj.controller.overview.seen.SeenBgp;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenPool;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
@@ -51,6 +52,7 @@ final class Observer {
     private Map<String, SeenNode> nodes = Map.of();
     private Map<String, SeenSpeaker> speakers = Map.of();
     private Map<String, SeenState> states = Map.of();
+    private SeenBgp bgp = SeenBgp.NONE;
 
     Observer(Sources sources, Reports reports) {
         this.sources = sources;
@@ -75,13 +77,16 @@ final class Observer {
             speakers = speakers();
             namespaceLabels = sources.pools().labelsOf(sources.namespace());
         }
+        long reportsNow = reports.changes();
+        if (poolsNow != poolsSeen || reportsNow != reportsSeen) {
+            bgp = reports.bgp().seen(config.pools());
+        }
         poolsSeen = poolsNow;
         speakersSeen = speakersNow;
         long nodesNow = sources.nodes().changes();
         if (nodesNow != nodesSeen) {
             nodes = nodes();
         }
-        long reportsNow = reports.changes();
         if (nodesNow != nodesSeen || reportsNow != reportsSeen) {
             states = states();
         }
@@ -103,7 +108,8 @@ final class Observer {
                 states,
                 reports.events(),
                 endpoints,
-                reports.missing());
+                reports.missing(),
+                bgp);
     }
 
     /** Pools that cannot be used leave the last good ones in force, here as everywhere. */

@@ -52,6 +52,7 @@ final class Reports implements AutoCloseable {
     private final CountDownLatch read = new CountDownLatch(1);
     private final KubernetesClient client;
     private final Feed<?> announced;
+    private final BgpReports bgp;
 
     /** Asks what is allowed, on the calling thread, and begins to watch. */
     Reports(KubernetesClient client, String namespace, WatchRights rights) {
@@ -61,6 +62,7 @@ final class Reports implements AutoCloseable {
         check(rights, WATCH, Selection.in(namespace, L2Advertisement.class), "advertisements");
         check(rights, "list", Selection.everywhere(EndpointSlice.class), "why nobody answers for a Service");
         watch(Selection.in(namespace, ConfigurationState.class), states, "what speakers report about their nodes");
+        bgp = new BgpReports(this::watch, namespace, changed::add);
         announced = watch(Selection.in(namespace, AnnouncementObject.class), announcements, MissingRight.ANNOUNCEMENTS);
         watch(
                 Selection.everywhere(EventObject.class).where("source", "metallb-speaker"),
@@ -99,7 +101,7 @@ final class Reports implements AutoCloseable {
                 all.add(new MissingRight(part, feed.right()));
             }
         });
-        if (announced.state() != Feed.State.READ) {
+        if (announced.state() != Feed.State.READ || bgp.lacksRoutes()) {
             all.add(UNREAD);
         }
         return all;
@@ -119,6 +121,10 @@ final class Reports implements AutoCloseable {
 
     Map<ServiceKey, List<SeenAnnouncement>> announcements() {
         return announcements.all();
+    }
+
+    BgpReports bgp() {
+        return bgp;
     }
 
     /** By the names of the objects. */

@@ -41,8 +41,9 @@ public record Wanted(Function<Observed, Collection<ServiceKey>> endpoints, Optio
 
     private static Collection<ServiceKey> silent(Observed seen) {
         return seen.services().values().stream()
-                .filter(service ->
-                        !service.addresses().isEmpty() && !seen.announcements().containsKey(service.key()))
+                .filter(service -> !service.addresses().isEmpty()
+                        && !seen.announcements().containsKey(service.key())
+                        && !seen.bgp().routes().containsKey(service.key()))
                 .map(SeenService::key)
                 .limit(SILENT)
                 .toList();

@@ -1,0 +1,15 @@
+package dev.metallbj.crd.bgp;
+
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.bgp.Advertisement;
+import java.util.List;
+
+/** Reads an advertisement for those who only show what it selects. A function: no state, any thread. */
+public final class StoredAdvertisement {
+    private StoredAdvertisement() {}
+
+    /** Its pools, nodes, Services and peers, whether speakers accept it or not. Communities that are given by name are left out. */
+    public static Advertisement read(BGPAdvertisement resource, List<Pool> pools) {
+        return new BgpAdvertisementReader(resource, new Fields(resource)).read(pools, new CommunityNames());
+    }
+}
