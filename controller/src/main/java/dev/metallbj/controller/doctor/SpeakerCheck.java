@@ -4,6 +4,7 @@ import dev.metallbj.controller.doctor.Examination.SpeakerSet;
 import dev.metallbj.controller.overview.About;
 import dev.metallbj.controller.overview.Level;
 import dev.metallbj.controller.overview.Observed;
+import dev.metallbj.controller.overview.Words;
 import dev.metallbj.controller.overview.seen.SeenNode;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
 import dev.metallbj.controller.overview.seen.SeenState;
@@ -29,7 +30,9 @@ final class SpeakerCheck {
             return;
         }
         if (seen.speakers().isEmpty()) {
-            if (!seen.config().advertisements().isEmpty() && !seen.nodes().isEmpty()) {
+            if ((!seen.config().advertisements().isEmpty()
+                            || !seen.bgp().advertisements().isEmpty())
+                    && !seen.nodes().isEmpty()) {
                 patient.has(
                         Level.ERROR,
                         "no-speakers",
@@ -119,7 +122,7 @@ final class SpeakerCheck {
                 new About("DaemonSet", set.name()),
                 "Speakers are missing",
                 "DaemonSet " + set.name() + " wants " + set.wanted() + " speakers and has " + set.present()
-                        + (without.isEmpty() ? "" : "; nodes without one: " + Patient.named(without)),
+                        + (without.isEmpty() ? "" : "; nodes without one: " + Words.sorted(without)),
                 patient.kubectl() + " describe daemonset " + set.name() + " says why none is made");
     }
 }
