@@ -32,7 +32,7 @@ pictures: dist apiserver ## redraw docs/pictures from a part of the demo, half a
 cluster: image cluster-parts ## install image and chart on a real cluster on this machine, with drains, a power cut and an upgrade (KEEP=1 leaves it running)
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.Tour $(if $(KEEP),--keep)
 
-e2e: image cluster-parts release-images previous ## the same as tests; takes some minutes
+e2e: image cluster-parts routers release-images previous ## the same as tests; takes some minutes
 	@$(MVN) verify -pl lab -am -De2e.skip=false -Dtest='*E2eTest' -Dsurefire.failIfNoSpecifiedTests=false
 
 test: setup browser routers apiserver helm ## build everything and run all tests

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** BIRD 2, with BFD, and with its IPv4 routes in the kernel. */
 public final class Bird extends Router {
     public Bird(Lab lab, Host host) {
-        super(lab, host, "bird.conf");
+        super(lab.processes(), host, "bird.conf");
     }
 
     @Override

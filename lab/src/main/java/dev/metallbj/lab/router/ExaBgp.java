@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** ExaBGP, with the first node as its only neighbour. It has no table: its routes are what the messages that it has parsed add up to. */
 public final class ExaBgp extends Router {
     public ExaBgp(Lab lab, Host host) {
-        super(lab, host, "exabgp.conf");
+        super(lab.processes(), host, "exabgp.conf");
     }
 
     @Override

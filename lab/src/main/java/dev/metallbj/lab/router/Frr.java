@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.process.Processes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,11 @@ public final class Frr extends Router {
     private static final String PRIVATELY = "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
 
     public Frr(Lab lab, Host host) {
-        super(lab, host, "frr.conf");
+        this(lab.processes(), host);
+    }
+
+    public Frr(Processes processes, Host host) {
+        super(processes, host, "frr.conf");
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** GoBGP: a table of routes, and no forwarding. */
 public final class GoBgp extends Router {
     public GoBgp(Lab lab, Host host) {
-        super(lab, host, "gobgp.toml");
+        super(lab.processes(), host, "gobgp.toml");
     }
 
     @Override

@@ -2,11 +2,11 @@ package dev.metallbj.lab.router;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
@@ -29,13 +29,13 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Lab lab;
+    private final Processes processes;
     private final Host host;
     private final String defaultFile;
     private final List<Child> daemons = new ArrayList<>();
 
-    Router(Lab lab, Host host, String defaultFile) {
-        this.lab = lab;
+    Router(Processes processes, Host host, String defaultFile) {
+        this.processes = processes;
         this.host = host;
         this.defaultFile = defaultFile;
     }
@@ -94,8 +94,8 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     }
 
     final void daemon(String name, String... argv) {
-        daemons.add(lab.processes()
-                .start(Command.of(host.name() + "-" + name, List.of(argv)).in(host.namespace())));
+        daemons.add(processes.start(
+                Command.of(host.name() + "-" + name, List.of(argv)).in(host.namespace())));
     }
 
     final void await(BooleanSupplier isUp) {
@@ -113,7 +113,7 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     }
 
     final Path folder() {
-        return lab.run().folder().resolve(host.name() + "-router");
+        return processes.run().folder().resolve(host.name() + "-router");
     }
 
     final String file(String name) {

@@ -8,6 +8,7 @@ import dev.metallbj.lab.cluster.product.Disturbances;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.cluster.product.StayingUsers;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.ClusterRouter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,8 +131,23 @@ class ClusterE2eTest {
         assertAllStay();
     }
 
+    /** Its process lives on for the drain time after it has left gossip. */
     @Test
     @Order(6)
+    void aSpeakerWithBgpSessionsIsReplacedAsWell() {
+        ClusterRouter router = new ClusterRouter(cluster(), installation());
+        router.awaitNodes(ip, 3);
+        assertNothingLost(
+                "delete pod, with BGP",
+                disturbances().deleteSpeaker(disturbances().announcer()));
+        assertAllStay();
+        router.awaitNodes(ip, 3);
+        installation().kubectl("delete", "bgppeers,bgpadvertisements", "--all", "-n", Installation.NAMESPACE);
+        router.awaitNodes(ip, 0);
+    }
+
+    @Test
+    @Order(7)
     void killingEachSpeakerBreaksNothing() {
         Disturbance seen = disturbances().killSpeakers(disturbances().announcer());
         System.out.println("each speaker killed: " + seen);
@@ -140,14 +156,14 @@ class ClusterE2eTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aDrainLosesNothing() {
         staying().close();
         drainAndUncordon("drain", disturbances().announcer());
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aDrainOfTheNodeWithTheControllerLosesNothing() {
         ClusterNode node = disturbances().announcer();
         disturbances().moveController(node);
@@ -161,7 +177,7 @@ class ClusterE2eTest {
 
     /** The Pods go from node to node, and only a node with one takes requests. */
     @Test
-    @Order(9)
+    @Order(10)
     void rollingTheUsersProgramLosesNothingWithLocalTraffic() {
         Disturbances local =
                 new Disturbances(cluster(), installation(), installation().applyLocalService());
@@ -171,13 +187,13 @@ class ClusterE2eTest {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aPowerCutBreaksOnlyWhatWentThroughTheNode() {
         assertBrief(goAndComeBack("power cut", disturbances()::powerOff));
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void aRebootBreaksOnlyWhatWentThroughTheNode() {
         assertBrief(goAndComeBack("reboot", disturbances()::shutDown));
     }
@@ -210,7 +226,7 @@ class ClusterE2eTest {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void anUninstallationKeepsPoolsAndAddressesAndTheNextInstallationAnnouncesThemAgain() {
         String before = installation().kept();
         System.out.println("helm uninstall: " + disturbances().uninstall());
@@ -221,7 +237,7 @@ class ClusterE2eTest {
 
     /** {@code helm install ... && kubectl apply -f pools.yaml}: the controller validates what was stored before it was there. */
     @Test
-    @Order(13)
+    @Order(14)
     void poolsMayBeAppliedBeforeAnythingRuns() {
         disturbances().uninstall();
         installation().kubectl("delete", "ipaddresspools,l2advertisements", "--all", "-n", Installation.NAMESPACE);
@@ -231,7 +247,7 @@ class ClusterE2eTest {
     }
 
     @Test
-    @Order(14)
+    @Order(15)
     void nothingIsLeftOnTheMachine() throws IOException {
         String id = cluster().run().id();
         Path folder = cluster().run().folder();

@@ -11,6 +11,7 @@ import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.probe.AnswerReport;
 import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.ClusterRouter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,8 @@ class RollbackE2eTest {
             String ip = installation.awaitAddress();
             installation.awaitAnnouncer(ip);
             installation.get(ip);
+            // The release before stores these objects, and only this one acts on them.
+            ClusterRouter router = new ClusterRouter(cluster, installation);
             Disturbances disturbances = new Disturbances(cluster, installation, ip);
 
             expectMoves(MOVES, "speakers of the release before restarted", disturbances.restartSpeakers());
@@ -53,7 +56,9 @@ class RollbackE2eTest {
             expectMoves(0, "the new rules begin to hold", disturbances.none(SETTLED));
             assertEquals(ip, installation.awaitAddress());
 
+            router.awaitNodes(ip, 3);
             expectMoves(MOVES, "rollback", disturbances.rollBack());
+            router.awaitNodes(ip, 0);
             assertEquals(ip, installation.awaitAddress());
             installation.get(ip);
         }

@@ -1,0 +1,33 @@
+package dev.metallbj.lab.router;
+
+import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.product.Installation;
+import dev.metallbj.lab.process.Processes;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import java.time.Duration;
+
+/** FRR beside a real cluster, and the objects that make its nodes talk to it, with a password and BFD. */
+public final class ClusterRouter {
+    private final Frr frr;
+
+    public ClusterRouter(Cluster cluster, Installation installation) {
+        frr = new Frr(new Processes(cluster.run()), cluster.segment().addClient("router", 10));
+        frr.start(text -> text + " neighbor nodes password s3cret\n");
+        installation.kubectl(
+                "apply",
+                "-n",
+                Installation.NAMESPACE,
+                "-f",
+                ProjectFiles.get("lab/cluster/bgp.yaml").toString());
+    }
+
+    /** Waits until so many nodes announce the address, each with BFD up. */
+    public void awaitNodes(String ip, int count) {
+        Await.require(
+                Duration.ofMillis(300),
+                BgpLab.PATIENCE,
+                () -> frr.routes(ip + "/32").size() == count && frr.bfdSessionsUp() == count,
+                () -> "not " + count + " paths:\n" + frr.vtysh("show bgp summary", "show bfd peers brief"));
+    }
+}
