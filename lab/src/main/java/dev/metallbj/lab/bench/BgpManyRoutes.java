@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Many addresses to two routers (BIRD): a speaker, and FRR's daemons with the same routes in their configuration. */
 final class BgpManyRoutes {
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration PACE = Duration.ofMillis(50);
     private static final double MIB = 1 << 20;
     private static final int SAMPLES = 15;
@@ -104,7 +104,7 @@ final class BgpManyRoutes {
                 .getFirst();
         measures.add(oneMore(
                 ip + "/32",
-                () -> lab.endpoints().setReady(ManyServices.NAMESPACE, name, List.of()),
+                () -> lab.endpoints().delete(ManyServices.NAMESPACE, name),
                 () -> lab.endpoints().setReady(ManyServices.NAMESPACE, name, List.of(node))));
         rows.accept(new Row("speaker, from its start", measures));
 

@@ -28,8 +28,8 @@ public final class BgpStatuses {
 
     private final String node;
     private final String nodeLabel;
-    private final OwnedObjects<DigestedObject.OfService> services;
-    private final OwnedObjects<DigestedObject.OfSession> sessions;
+    private final OwnedObjects<DigestedObject.BgpServiceStatus> services;
+    private final OwnedObjects<DigestedObject.BgpSessionStatus> sessions;
     private boolean begun;
 
     BgpStatuses(
@@ -41,9 +41,19 @@ public final class BgpStatuses {
         nodeLabel = label(node);
         Supplier<Owners> pod = () -> owners.get().podAlone();
         services = new OwnedObjects<>(
-                client, DigestedObject.OfService.class, DigestedObject.OfService::new, scope, pod, machine);
+                client,
+                DigestedObject.BgpServiceStatus.class,
+                DigestedObject.BgpServiceStatus::new,
+                scope,
+                pod,
+                machine);
         sessions = new OwnedObjects<>(
-                client, DigestedObject.OfSession.class, DigestedObject.OfSession::new, scope, pod, machine);
+                client,
+                DigestedObject.BgpSessionStatus.class,
+                DigestedObject.BgpSessionStatus::new,
+                scope,
+                pod,
+                machine);
     }
 
     /** Every Service has been told of once; before that nothing is written or deleted. May be repeated. */

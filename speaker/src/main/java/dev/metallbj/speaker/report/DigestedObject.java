@@ -48,7 +48,7 @@ public abstract class DigestedObject extends BriefObject implements Namespaced {
     @Kind("ServiceBGPStatus")
     @Plural("servicebgpstatuses")
     @JsonDeserialize(using = JsonDeserializer.None.class)
-    public static final class OfService extends DigestedObject {}
+    public static final class BgpServiceStatus extends DigestedObject {}
 
     /** A BGPSessionState. */
     @Group("frrk8s.metallb.io")
@@ -56,7 +56,7 @@ public abstract class DigestedObject extends BriefObject implements Namespaced {
     @Kind("BGPSessionState")
     @Plural("bgpsessionstates")
     @JsonDeserialize(using = JsonDeserializer.None.class)
-    public static final class OfSession extends DigestedObject {}
+    public static final class BgpSessionStatus extends DigestedObject {}
 
     @Override
     public void setMetadata(ObjectMeta metadata) {
