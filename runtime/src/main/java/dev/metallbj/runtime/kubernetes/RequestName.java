@@ -16,6 +16,11 @@ record RequestName(String verb, String resource) {
     static final String OTHER = "other";
 
     private static final Set<String> KNOWN = Set.of(
+            "bfdprofiles",
+            "bgpadvertisements",
+            "bgppeers",
+            "bgpsessionstates",
+            "communities",
             "configmaps",
             "configurationstates",
             "customresourcedefinitions",
@@ -29,6 +34,7 @@ record RequestName(String verb, String resource) {
             "nodes",
             "pods",
             "secrets",
+            "servicebgpstatuses",
             "servicel2statuses",
             "services",
             "subjectaccessreviews",
