@@ -186,6 +186,7 @@ class StrictApplyTest {
 
     /** The specs of the objects that a refusal shows, after they were applied as it says. */
     private static Map<String, String> appliedFrom(String refusal) {
+        UsersObjects.awaitKinds(cluster);
         cluster.deletePools();
         // Nobody answers it here.
         kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");

@@ -42,16 +42,16 @@ import org.junit.jupiter.api.Test;
 /** Certificates that hold for seconds, renewed again and again by two replicas while the API server goes on calling. */
 class RotationTest {
 
-    /** A new authority every 4 s, a new serving certificate every 2 s. */
+    /** A new authority every 8 s, a new serving certificate every 4 s. A renewal rewrites the definition of BGPPeers, in seconds on a busy machine. */
     private static final Lifetimes SHORT = new Lifetimes(
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(6),
-            Duration.ofSeconds(6),
-            Duration.ofSeconds(4),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(12),
+            Duration.ofSeconds(12),
+            Duration.ofSeconds(8),
             Duration.ofSeconds(1),
             Duration.ofHours(12));
 
-    private static final Duration LENGTH = Duration.ofSeconds(9);
+    private static final Duration LENGTH = Duration.ofSeconds(18);
     private static final Duration PACE = Duration.ofMillis(50);
 
     /** All that the webhooks need, and all that the replicas here may do. */

@@ -26,6 +26,7 @@ import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -316,8 +317,11 @@ class CrdApiServerTest {
 
         var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
         assertEquals(stored.getAdditionalProperties(), unchecked.require().getAdditionalProperties());
-        List<BGPPeer> peers =
-                client.resources(BGPPeer.class).inNamespace(NAMESPACE).list().getItems();
+        // Without a limit the answer is 429 until the API server has filled its cache again.
+        List<BGPPeer> peers = client.resources(BGPPeer.class)
+                .inNamespace(NAMESPACE)
+                .list(new ListOptionsBuilder().withLimit(1000L).build())
+                .getItems();
         ParsedBgp parsed = BgpParser.parse(
                 new BgpObjects(peers, List.of(), List.of(), List.of(), Map.of()), List.of(), Map.of(), BgpConfig.EMPTY);
         assertEquals(

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.BGPSessionState;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.AuditLog;
@@ -15,6 +18,8 @@ import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -110,6 +115,7 @@ class RolesTest {
         await("an address", () -> !status().isEmpty());
         lab.endpoints().setReady("default", "web", lab.nodes());
         await("a status", () -> count("ServiceL2Status") == 1);
+        workWithBgp();
         look("/overview");
         look("/why?service=default/web");
         // Twice the same is one Event with a count: a patch.
@@ -149,12 +155,61 @@ class RolesTest {
         await("no status", () -> count("ServiceL2Status") == 0);
     }
 
+    /** Nobody has the router's address: statuses are written whether a session is up or not. */
+    private void workWithBgp() {
+        lab.apiServer().manifests().applyText("""
+    {apiVersion: v1, kind: Secret, metadata: {name: router}, type: kubernetes.io/basic-auth, stringData: {password: secret}}
+    ---
+    {apiVersion: metallb.io/v1beta2, kind: BGPPeer, metadata: {name: router},
+     spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.254, passwordSecret: {name: router}}}
+    ---
+    {apiVersion: metallb.io/v1beta1, kind: BGPAdvertisement, metadata: {name: all}}
+    """, SYSTEM, Map.of());
+        awaitLabelPutRight(ServiceBGPStatus.class, ServiceBGPStatus.SERVICE_NAME_LABEL);
+        awaitLabelPutRight(BGPSessionState.class, BGPSessionState.PEER_LABEL);
+        await("the page shows the session", () -> look("/overview").contains("192.0.2.254"));
+        lab.kubernetes()
+                .resources(BGPPeer.class)
+                .inNamespace(SYSTEM)
+                .withName("router")
+                .delete();
+        await(
+                "no statuses of BGP",
+                () -> all(ServiceBGPStatus.class).isEmpty()
+                        && all(BGPSessionState.class).isEmpty());
+    }
+
+    private <T extends HasMetadata> void awaitLabelPutRight(Class<T> kind, String label) {
+        await(
+                "a " + kind.getSimpleName() + " of each node",
+                () -> all(kind).size() == lab.nodes().size());
+        lab.kubernetes()
+                .resource(all(kind).getFirst())
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"labels\": {\"" + label + "\": \"x\"}}}");
+        await(
+                label + " is put right",
+                () -> all(kind).stream()
+                        .noneMatch(one -> one.getMetadata().getLabels().containsValue("x")));
+    }
+
+    /** A list with a limit is answered also while the API server still fills its cache of the kind. */
+    private <T extends HasMetadata> List<T> all(Class<T> kind) {
+        return lab.kubernetes()
+                .resources(kind)
+                .inNamespace(SYSTEM)
+                .list(new ListOptionsBuilder().withLimit(100L).build())
+                .getItems();
+    }
+
     /** Opens a path of the status page. */
-    private void look(String path) {
+    private String look(String path) {
         try {
             Http.Reply reply = Http.get(
                     lab.segment().namespace(), "http://127.0.0.1:7480" + path, Duration.ofSeconds(20), Map.of());
             assertEquals(200, reply.status(), reply::body);
+            return reply.body();
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
