@@ -287,6 +287,7 @@ class CopiedValuesTest {
         Map.of(
                         "staleConfig", "MetalLBStaleConfig",
                         "configNotLoaded", "MetalLBConfigNotLoaded",
+                        "bgpSessionDown", "MetalLBBGPSessionDown",
                         "addressPoolExhausted", "MetalLBAddressPoolExhausted",
                         "addressPoolUsage", "MetalLBAddressPoolUsage75Percent")
                 .forEach((value, alert) -> {
