@@ -33,7 +33,8 @@ function learn(answer) {
 function addOrder(service, before) {
   service.addresses ??= [];
   service.order = (service.addresses[0] ?? "").split(/[.:]/).map(part => part.padStart(4, "0")).join();
-  if (before?.node && service.node && before.node !== service.node) known.moved.set(service.name, { from: before.node, time: performance.now() });
+  service.lastNode = service.node || before?.lastNode; // the old node may report that it stopped before the new one that it began
+  if (before?.lastNode && before.lastNode !== service.lastNode) known.moved.set(service.name, { from: before.lastNode, time: performance.now() });
 }
 
 /** Any question to the controller. Throws what it says when it refuses, with `refused`, or that it does not answer. */

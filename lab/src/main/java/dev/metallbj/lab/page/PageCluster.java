@@ -7,6 +7,8 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceHome;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.BgpManifests;
+import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -139,6 +141,18 @@ public final class PageCluster implements AutoCloseable {
                 .flatMap(answer -> lab.nodeWithMac(answer.mac()).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Starts a router, the BGPPeer {@code bird}, to which all nodes announce a new pool {@code routed}, by BGP alone. */
+    public Bird addRouter() {
+        Bird router = new Bird(lab, lab.segment().addClient("bird", 2));
+        router.start();
+        BgpManifests manifests = new BgpManifests(lab);
+        manifests.apply("L2Advertisement", "all", "ipAddressPools: [home, office]");
+        manifests.apply("IPAddressPool", "routed", "addresses: [203.0.113.64/28], autoAssign: false");
+        manifests.apply("BGPAdvertisement", "routed", "ipAddressPools: [routed]");
+        manifests.peer(router, "");
+        return router;
     }
 
     /** The controller ends, as when its Pod is deleted. */

@@ -6,6 +6,8 @@ import dev.metallbj.lab.browser.Browser.Screen;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.picture.Pictures;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.Bird;
+import dev.metallbj.lab.router.Router;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the pictures of the status page for the documentation: a node that failed, and a Service that waits. Exit codes: 0 done, 2 it
+ * Takes the pictures of the status page for the documentation: a node that failed, a Service that waits, a BGP session that is down. Exit codes: 0 done, 2 it
  * cannot run here.
  */
 public final class Screenshots {
@@ -47,7 +49,7 @@ public final class Screenshots {
 
     /** Writes the pictures and ends the JVM. */
     public static void main(String[] args) throws IOException {
-        Optional<String> missing = Requirements.check().or(Browser::missing);
+        Optional<String> missing = Requirements.check().or(Browser::missing).or(Router::unavailable);
         if (missing.isPresent()) {
             System.err.println("screenshots: " + missing.get());
             System.exit(2);
@@ -55,6 +57,9 @@ public final class Screenshots {
         Path folder = ProjectFiles.get(Pictures.FOLDER);
         try (PageCluster cluster = PageCluster.start(SERVICES)) {
             new Screenshots(cluster, folder).take();
+        }
+        try (PageCluster cluster = PageCluster.start(List.of())) {
+            new Screenshots(cluster, folder).takeWithBgp();
         }
         System.out.println("The pictures are in " + Pictures.FOLDER);
         System.exit(0);
@@ -75,6 +80,19 @@ public final class Screenshots {
         browser.await("document.querySelector('#story').innerText.includes('shop/web')", PATIENCE);
         browser.show(new Screen(WIDE, SCREENFUL, false));
         write("status-page-story");
+    }
+
+    private void takeWithBgp() throws IOException {
+        Browser browser = cluster.browser();
+        Bird router = cluster.addRouter();
+        SERVICES.subList(0, 3).forEach(service -> cluster.create(service, "routed"));
+        SERVICES.subList(3, 6).forEach(service -> cluster.create(service, "home"));
+        browser.open(PageCluster.URL);
+        browser.await("document.querySelector('#peers').innerText.includes('3 of 3')", PATIENCE);
+        browser.await("document.title === 'All 6 addresses are answered.'", PATIENCE);
+        router.birdc("disable node_b");
+        browser.await("document.querySelector('#problems').innerText.includes('From node-b')", PATIENCE);
+        picture("status-page-bgp", WIDE, false);
     }
 
     /** Its cable is pulled, its addresses go to the others, and it comes back without a speaker. */

@@ -10,9 +10,13 @@ import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.router.Bird;
+import dev.metallbj.lab.router.Router;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -137,6 +141,33 @@ class StatusPageBrowserTest {
 
     @Test
     @Order(7)
+    void sessionsAndRoutesAreShownAsTheRouterHasThem() {
+        Optional<String> missing = Router.unavailable();
+        missing.ifPresent(reason -> System.out.println("SKIPPED the status page with BGP: " + reason));
+        Assumptions.assumeTrue(missing.isEmpty());
+        assertTrue(browser.evaluate("document.querySelector('#peers').hidden").asBoolean());
+        Bird router = cluster.addRouter();
+        cluster.create("shop/routed", "routed");
+        String prefix = cluster.address("shop/routed") + "/32";
+        assertTrue(Await.until(PATIENCE, () -> router.nextHops(prefix).size() == 3), "the router has three paths");
+        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-b,node-c'", PATIENCE);
+        awaitText("#peers", "3 of 3 sessions up");
+        awaitText("#nodes", "BGP to bird: 1 route");
+        browser.await(
+                "!/(shop.|pool )routed/.test(document.querySelector('#problems').innerText + document.querySelector('#moves').innerText)",
+                PATIENCE);
+
+        router.birdc("disable node_b");
+        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-c'", PATIENCE);
+        awaitText("#problems", "1 BGP session of 3 with bird is down");
+        awaitText("#moves", "bird session down");
+
+        router.kill();
+        awaitText("#problems", "It is unreachable by BGP: all its sessions with bird are down.");
+    }
+
+    @Test
+    @Order(8)
     void aControllerThatIsAwayIsSaidAndTheNextOneIsSeenWithoutAReload() {
         browser.evaluate("window.isSame = true");
         cluster.stopController();

@@ -12,6 +12,9 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.BgpManifests;
+import dev.metallbj.lab.router.Bird;
+import dev.metallbj.lab.router.Router;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.io.IOException;
@@ -58,6 +61,10 @@ class PrometheusTest {
             "metallb_allocator_ipv6_addresses_in_use_total",
             "metallb_allocator_services_allocated_total",
             "metallb_speaker_announced",
+            "metallb_bgp_session_up",
+            "metallb_bgp_announced_prefixes_total",
+            "metallb_bgp_updates_total",
+            "metallb_bfd_session_up",
             "metallb_layer2_requests_received",
             "metallb_layer2_responses_sent",
             "metallb_layer2_gratuitous_sent",
@@ -117,6 +124,10 @@ class PrometheusTest {
             System.out.println("SKIPPED PrometheusTest: no prometheus; Debian: apt-get install prometheus");
             Assumptions.abort("no prometheus");
         }
+        Router.unavailable().ifPresent(reason -> {
+            System.out.println("SKIPPED PrometheusTest: " + reason);
+            Assumptions.abort(reason);
+        });
         lab = Lab.builder().nodes(2).crds(ProjectFiles.get("crds/manifests")).start();
         Node first = lab.nodes().getFirst();
         Node second = lab.nodes().getLast();
@@ -125,11 +136,22 @@ class PrometheusTest {
         secure = lab.startSpeaker(second, "--metrics-cert-dir=" + certificate());
         lab.apiServer().manifests().applyText(OBJECTS, OPERATOR, Map.of());
         lab.endpoints().setReady("default", "echo", lab.nodes());
+        announceByBgp();
         startPrometheus(first, second);
         for (Program program : List.of(controller, plain, secure)) {
             program.awaitReady(PATIENCE);
         }
         assertTrue(Await.until(PATIENCE, prometheus::isReady), () -> "not ready: " + prometheus.log());
+    }
+
+    /** Beside layer 2, so that panels and alerts meet an address that both nodes announce. */
+    private void announceByBgp() {
+        Bird router = new Bird(lab, lab.segment().addClient("bird", 1));
+        router.start();
+        BgpManifests manifests = new BgpManifests(lab);
+        manifests.apply("BFDProfile", "patient", "detectMultiplier: 30");
+        manifests.apply("BGPAdvertisement", "both", "");
+        manifests.peer(router, "bfdProfile: patient");
     }
 
     /** The API server's own will do. */
@@ -266,6 +288,15 @@ class PrometheusTest {
         Map<String, String> queries = Dashboard.queries();
         Await.until(PATIENCE, () -> withoutAnswer(queries).isEmpty());
         assertEquals(List.of(), withoutAnswer(queries), "panels without series");
+        queries.forEach((panel, query) -> {
+            if (panel.startsWith("Nobody answers") || panel.startsWith("BGP sessions down")) {
+                assertTrue(
+                        Await.until(
+                                PATIENCE,
+                                () -> !prometheus.query("(" + query + ") == 0").isEmpty()),
+                        () -> panel + ": " + prometheus.query(query));
+            }
+        });
     }
 
     private List<String> states(String alert) {
