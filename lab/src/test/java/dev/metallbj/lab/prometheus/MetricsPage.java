@@ -93,6 +93,9 @@ final class MetricsPage {
             }
         });
         labels.remove("le");
+        if (labels.contains("peer") && family.matches("metallb_(bgp|bfd)_.*")) {
+            labels.add("vrf"); // empty for the default VRF, and so left out of a scrape
+        }
         return labels;
     }
 }
