@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  */
 final class StatusPageCost implements Measurement {
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration AN_ANSWER = Duration.ofSeconds(60);
 
