@@ -66,9 +66,9 @@ final class Arrival {
         hear(entry.map(one -> word(one, self)).orElse(Word.UNKNOWN), entry.map(NodeState::meta), now);
     }
 
-    /** Somebody says that this member is dead. */
-    void buried(long now) {
-        hear(Word.GONE, Optional.empty(), now);
+    /** Somebody says that this member is dead. Of the process before this one, only an exchange tells what it had said. */
+    void buried(Member self, long now) {
+        hear(Word.GONE, isFirst ? Optional.empty() : Optional.of(self.meta()), now);
     }
 
     private void hear(Word word, Optional<Bytes> meta, long now) {

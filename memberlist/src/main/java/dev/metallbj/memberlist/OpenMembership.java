@@ -199,7 +199,7 @@ final class OpenMembership implements AutoCloseable {
     void handOff() {
         for (Input.Received news = handoff.takeNewest(); news != null; news = handoff.takeNewest()) {
             if (news.message() instanceof Message.Dead dead && isNewsOfSelf(dead)) {
-                arrival.buried(clock.now());
+                arrival.buried(membership.self(), clock.now());
             }
             step(news);
         }

@@ -54,7 +54,7 @@ class ArrivalTest {
     void afterAMomentTheOthersOnlyAnswerWhatItSays() {
         hear(5, MemberStatus.ALIVE, OLD, 4);
         hear(305, MemberStatus.DEAD, OLD, 4);
-        arrival.buried(400 * MILLI);
+        arrival.buried(self(), 400 * MILLI);
         assertEquals(5 * MILLI, arrival.reception().at());
     }
 
@@ -68,8 +68,19 @@ class ArrivalTest {
         hear(9_000, MemberStatus.ALIVE, NEW, 9);
         assertEquals(new Reception(9_000 * MILLI, true, NEW), arrival.reception(), "nobody has missed it");
         arrival.begin();
-        arrival.buried(20_000 * MILLI);
+        arrival.buried(self(), 20_000 * MILLI);
         assertEquals(new Reception(20_000 * MILLI, false, NEW), arrival.reception());
+    }
+
+    @Test
+    void whoHearsOfItsDeathBeforeAnyExchangeIsRememberedAllTheSame() {
+        arrival.listed(Optional.empty(), self(), 5 * MILLI);
+        arrival.begin();
+
+        arrival.buried(self(), 3_000 * MILLI);
+        hear(3_001, MemberStatus.DEAD, NEW, 1);
+
+        assertEquals(new Reception(3_000 * MILLI, false, NEW), arrival.reception());
     }
 
     private void hear(long millis, MemberStatus status, Bytes meta, long listed) {

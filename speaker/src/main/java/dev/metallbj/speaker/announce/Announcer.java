@@ -74,6 +74,7 @@ public final class Announcer {
     /** Elections may end otherwise than before. */
     private boolean nodesChanged = true;
 
+    private boolean isRead;
     private boolean started;
     private boolean leaving;
 
@@ -156,6 +157,8 @@ public final class Announcer {
             nodesChanged = true;
             stages.listener().restart(now);
         }
+        // Asked first: what this turn looks at and tells the others must not be from before that.
+        isRead = around.cluster().isRead();
         Observed before = seen;
         seen = observe(group, now);
         follow(before);
@@ -236,10 +239,9 @@ public final class Announcer {
         stages.planner().follow(seen.open(), seen.mayTakeOver());
         nodesChanged |= seen.mayTakeOver() != before.mayTakeOver();
         nodesChanged |= ownMeta.use(seen.open(), !around.cluster().hasBeenReady());
-        Revisions read = around.cluster().revisions();
-        homecoming.follow(seen.group(), read.services(), stages.inquiries().hasAnyAnswered(), seen.now());
-        nodesChanged |= ownMeta.use(homecoming.words(read.homes(), seen.group(), seen.now()));
-        nodesChanged |= homeReaders.follow(seen.group(), read.homes(), seen.now());
+        if (isRead) {
+            followHomes(seen.group(), seen.now());
+        }
         if (!seen.group().equals(before.group())) {
             stages.planner().homes().follow(seen.group());
             stages.services().reconsider(seen.now(), due::addUrgent);
@@ -256,6 +258,19 @@ public final class Announcer {
         }
     }
 
+    private void followHomes(Group group, long now) {
+        Revisions read = around.cluster().revisions();
+        if (!seen.closedInterface().isEmpty()) {
+            homecoming.unplugged(group, read.services(), now);
+        }
+        boolean standsInAlone =
+                !group.hasLive() && !stages.planner().absent().told(now).isEmpty();
+        homecoming.follow(
+                group, read.services(), standsInAlone || stages.inquiries().hasAnyAnswered(), now);
+        nodesChanged |= ownMeta.use(homecoming.words(read.homes(), group, now));
+        nodesChanged |= homeReaders.follow(group, read.homes(), now);
+    }
+
     private void hear() {
         stages.listener().follow(seen.group(), seen.mayTakeOver(), seen.now());
         around.inbox().drainTestimonies(stages.planner().absent()::testified);
@@ -268,12 +283,8 @@ public final class Announcer {
     }
 
     private Decided decide(Observed before) {
-        if (withdrawn || !around.cluster().isRead()) {
+        if (withdrawn || !isRead) {
             return new Decided(false, 0, stages.table().takeChanges(), List.of());
-        }
-        if (!seen.open().of(IpFamily.IPV4).isEmpty()
-                || seen.links().usable(IpFamily.IPV4).isEmpty()) {
-            around.gossip().open();
         }
         collect(before);
         boolean isAny = !due.isEmpty();
@@ -341,6 +352,12 @@ public final class Announcer {
                 stages.planner().servicesFirst(),
                 stages.planner().absent().told(now),
                 now);
+        boolean listens = !seen.open().of(IpFamily.IPV4).isEmpty()
+                || seen.links().usable(IpFamily.IPV4).isEmpty();
+        if (started && !withdrawn && listens) {
+            // After the description: by an earlier one this node ranks last, and its stand-in would take over.
+            around.gossip().open();
+        }
         if (seen.mayTakeOver() && due.isEmpty()) {
             stages.planner().settles().ifPresent(homecoming::settle);
         }

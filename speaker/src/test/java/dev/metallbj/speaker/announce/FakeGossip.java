@@ -37,6 +37,9 @@ final class FakeGossip implements Gossip {
     Set<String> successions = Set.of();
     Optional<MemberMeta> described = Optional.empty();
 
+    /** What was described when the port was opened. */
+    Optional<MemberMeta> firstSaid = Optional.empty();
+
     FakeGossip(long now) {
         stops = new Stops(now);
     }
@@ -86,6 +89,7 @@ final class FakeGossip implements Gossip {
 
     @Override
     public void open() {
+        firstSaid = opened ? firstSaid : described;
         opened = true;
     }
 

@@ -8,12 +8,14 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.report.Move;
+import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.link.Carrier;
 import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import dev.metallbj.speaker.packet.ArpPacket;
 import dev.metallbj.speaker.packet.ArpView;
 import dev.metallbj.speaker.packet.Claim;
@@ -244,6 +246,27 @@ class HandoverTest {
         bench.announcer.leave(false);
         bench.turn();
         assertTrue(bench.announcer.isDone());
+    }
+
+    /** Whoever stands in for this node would take its addresses over otherwise. */
+    @Test
+    void theFirstWordToTheOthersIsOfAllThatWasRead() {
+        AnnouncerBench starting = new AnnouncerBench();
+        starting.gossip.phase(Phase.STARTING, 0);
+        starting.cluster.read = false;
+        starting.cluster.ready = false;
+        starting.cluster.revisions = new Revisions(50, 40);
+        starting.turn();
+
+        starting.cluster.read = true;
+        starting.cluster.ready = true;
+        starting.cluster.revisions = new Revisions(90, 80);
+        starting.turn();
+
+        MemberMeta first = starting.gossip.firstSaid.orElseThrow();
+        assertFalse(first.starting());
+        assertEquals(80, first.homes().seen());
+        assertEquals(first.newestRules(), first.rulesInUse());
     }
 
     @Test

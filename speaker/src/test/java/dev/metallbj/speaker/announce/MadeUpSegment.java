@@ -10,6 +10,7 @@ import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.gossip.Group.Reception;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.link.Carrier;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.Links;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
@@ -74,6 +75,9 @@ final class MadeUpSegment {
 
         /** Its kernel answers for the node's own address. */
         boolean powered = true;
+
+        /** What it hears first when its cable is back; empty = how the others had it listed. */
+        Optional<Reception> firstWord = Optional.empty();
 
         boolean ready = true;
         boolean inNetwork = true;
@@ -247,6 +251,26 @@ final class MadeUpSegment {
         hosts.get(number).powered = false;
     }
 
+    /** The node's cable is pulled, and its speaker sees that. */
+    void unplug(int number) {
+        wireSide[number] = -1 - number;
+        bench(number).carrier = Optional.of(new Carrier("eth0", false, 0));
+        bench(number).inbox.wake();
+    }
+
+    /**
+     * The cable is back, and the speaker joins anew.
+     *
+     * @param wasLive whether its own news is faster than the first exchange, which then lists it as live; otherwise it is not listed
+     */
+    void plugIn(int number, boolean wasLive) {
+        wireSide[number] = 0;
+        hosts.get(number).firstWord = Optional.of(new Reception(now, wasLive, Optional.empty()));
+        bench(number).carrier = Optional.of(new Carrier("eth0", true, 0));
+        bench(number).gossip.phase(Phase.STARTING, now);
+        bench(number).inbox.wake();
+    }
+
     /** The speaker is told to end, and another one is to follow it on its node. */
     void replace(int number) {
         hosts.get(number).bench.announcer.leave(true);
@@ -324,8 +348,9 @@ final class MadeUpSegment {
                 }
             }
             boolean wasLive = !found.isEmpty() && found.stream().allMatch(Peer::isLive);
-            host.bench.gossip.received(
-                    new Reception(now, wasLive, found.stream().findFirst().flatMap(Peer::meta)));
+            host.bench.gossip.received(host.firstWord.orElse(
+                    new Reception(now, wasLive, found.stream().findFirst().flatMap(Peer::meta))));
+            host.firstWord = Optional.empty();
             // An exchange tells of everybody.
             hosts.get(met).bench.gossip.group().peers().forEach((name, peer) -> {
                 if (!name.equals(name(host.number)) && peer.status() == Status.ALIVE) {

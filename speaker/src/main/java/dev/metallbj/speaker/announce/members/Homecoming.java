@@ -35,6 +35,10 @@ public final class Homecoming {
     /** Those who came after the same power cut. */
     private final Set<String> together = new HashSet<>();
 
+    /** It lost its place when its cable was out, and is not back, or only just. */
+    private boolean wasUnplugged;
+
+    private long unpluggedAt;
     private Group seenGroup = Group.OFF;
     private long since = Homes.UNDECIDED;
     private boolean isOpen;
@@ -51,10 +55,24 @@ public final class Homecoming {
     }
 
     /**
+     * To be called before {@link #follow} while the cable is out, and until it has joined again. Once it gives up somebody, the others give it up too. It does not wait for their
+     * word: they may have forgotten it by then, or hear of its return before they are asked.
+     */
+    public void unplugged(Group group, long newest, long now) {
+        boolean hasLostAny = !group.live().containsAll(seenGroup.live());
+        if (since != Homes.UNDECIDED && hasLostAny) {
+            come(newest, PeerArrivals.said(group), Set.of(), now);
+            isOpen = false;
+            wasUnplugged = true;
+            unpluggedAt = now;
+        }
+    }
+
+    /**
      * To be called at each turn, before anything is decided.
      *
      * @param newest revision of all Services that this speaker has read
-     * @param isHeard whether a speaker that gossip misses has answered on the wire: then this one is not cut off, and nobody has taken over from it
+     * @param isHeard whether a node that gossip misses has answered on the wire: then this one is not cut off, and nobody has taken over from it
      */
     public void follow(Group group, long newest, boolean isHeard, long now) {
         if (isHeard) {
@@ -78,6 +96,7 @@ public final class Homecoming {
                 }
             }
             case JOINED -> {
+                wasUnplugged &= group.joinedAt() - unpluggedAt < 0 || now - group.joinedAt() < RECENT;
                 if (since == Homes.UNDECIDED || group.reception().at() != receivedAt) {
                     receivedAt = group.reception().at();
                     received(group, newest, others, live, now);
@@ -118,16 +137,18 @@ public final class Homecoming {
         } else if (isStart || wasReplaced(group, others) && !(wasEverHeard && now - heardAt < RECENT)) {
             come(newest, others, live, now);
             // Those who remember it were there meanwhile, whatever they came after.
-            isOpen &= isStart || reception.meta().isEmpty();
+            isOpen &= isStart || !wasUnplugged && reception.meta().isEmpty();
         }
     }
 
     /** Whether somebody is met who has been there as long as this speaker: who came later has taken nothing over from it. */
     private boolean wasReplaced(Group group, Map<String, Homes> others) {
+        // Who lost its cable at the same moment, as when the switch restarts, has not either.
+        long latest = wasUnplugged ? since - 1 : since;
         for (Map.Entry<String, Homes> other : others.entrySet()) {
             Peer peer = group.peers().get(other.getKey());
             boolean isMet = peer != null && peer.status() == Status.ALIVE;
-            if (isMet && other.getValue().since() <= since) {
+            if (isMet && other.getValue().since() <= latest) {
                 return true;
             }
         }
