@@ -46,7 +46,7 @@ public interface Delegate {
     /** The program around another member says something to this one, by {@link MemberlistAgent#tell}. */
     default void told(Bytes content) {}
 
-    /** The agent's thread runs: called before and after it waits for something to do, at least every five seconds. */
+    /** The agent's thread runs: called before and after it waits for something to do and after work on a stream, at least every five seconds. */
     default void turned() {}
 
     /**

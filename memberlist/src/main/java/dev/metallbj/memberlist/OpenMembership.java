@@ -147,6 +147,7 @@ final class OpenMembership implements AutoCloseable {
             receive(Bounds.READING);
         } else {
             streams.ready(key);
+            delegate.turned(); // within a CPU quota several exchanges in a row would look like a stop
             // One stream may bring a whole group: who has sent a ping meanwhile must not wait for the next as well.
             receive(Bounds.READING_BETWEEN);
         }

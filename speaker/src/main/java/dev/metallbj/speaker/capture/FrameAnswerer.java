@@ -69,6 +69,7 @@ final class FrameAnswerer {
 
     private void handle(byte[] frame, LongSupplier capturedMillis) {
         long begun = wiring.nanoTime().getAsLong();
+        wiring.stops().capturing(begun);
         Announcements announced = wiring.published().get();
         Responder current = responder;
         int length = EthernetFrame.withoutPriority(frame, frame.length);

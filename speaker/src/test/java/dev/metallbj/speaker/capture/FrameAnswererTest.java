@@ -232,9 +232,9 @@ class FrameAnswererTest {
         now = 200;
         answerer.accept(request(ANNOUNCED), () -> captured);
         assertEquals(1, answers.size());
-        now = 201;
+        now += 201;
         answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size(), "the loop stands still: others may have taken over");
+        assertEquals(1, answers.size(), "nothing has run: others may have taken over");
         assertCounted("metallb_layer2_frames_dropped{reason=\"fenced\"} 1");
     }
 

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.gossip;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +41,24 @@ class StopsTest {
         stops.running(100);
         assertTrue(stops.anySince(100, 5_000));
         assertFalse(stops.anySince(5_000, 5_100));
+    }
+
+    @Test
+    void whoHandlesFramesIsNotStoppedUntilItsLoopsHaveWaitedForSeconds() {
+        long milli = 1_000_000;
+        stops.countAbove(LONGEST * milli);
+        for (long millis = 100; millis <= 3_000; millis += 100) {
+            stops.capturing(millis * milli);
+            assertEquals(millis > 2_100, stops.anySince(0, millis * milli), "after " + millis + " ms");
+        }
+    }
+
+    @Test
+    void aFrameEndsNoStop() {
+        stops.capturing(500);
+        assertTrue(stops.anySince(0, 500));
+        stops.running(510);
+        assertTrue(stops.anySince(0, 520));
     }
 
     @Test
