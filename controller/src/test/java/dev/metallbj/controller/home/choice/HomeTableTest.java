@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,26 +29,41 @@ class HomeTableTest {
 
     private final HomeTable table = new HomeTable();
 
-    /** The largest share of one node, when each address gets its home as it is given, and when the hash of the election decides alone. */
+    /**
+     * The table of docs/performance.md: the largest share of one node with homes, and when the hash of the election decides alone. The addresses of a node that fails go by the hash
+     * in both cases; with homes they stay there.
+     */
     @Test
     void addressesAreSpreadAsEvenlyAsCanBe() throws Exception {
-        System.out.println("addresses  nodes  largest share  by the hash alone");
-        for (int[] size : new int[][] {{3, 3}, {ADDRESSES, 3}, {ADDRESSES, 10}, {ADDRESSES, 100}}) {
-            int addresses = size[0];
-            List<String> nodes = nodes(size[1]);
+        String page = Files.readString(Path.of("../docs/performance.md"));
+        for (int count : new int[] {3, 10, 100}) {
+            List<String> nodes = nodes(count);
+            List<String> left = nodes.subList(1, count);
             HomeTable given = new HomeTable();
-            Map<String, Integer> hashed = new HashMap<>();
-            for (int i = 0; i < addresses; i++) {
+            List<String> homes = new ArrayList<>();
+            List<String> newHomes = new ArrayList<>();
+            List<String> hashed = new ArrayList<>();
+            List<String> hashedAnew = new ArrayList<>();
+            for (int i = 0; i < ADDRESSES; i++) {
                 IpAddress address = IpAddress.ofV4(0xC0000200 + i);
-                give(given, nodes, address);
-                hashed.merge(first(nodes, address), 1, Integer::sum);
+                homes.add(give(given, nodes, address));
+                hashed.add(first(nodes, address));
+                hashedAnew.add(first(left, address));
+                newHomes.add(left.contains(homes.getLast()) ? homes.getLast() : hashedAnew.getLast());
             }
-            int share = nodes.stream().mapToInt(given::count).max().orElseThrow();
-            System.out.printf(
-                    "%9d  %5d  %13d  %17d%n", addresses, nodes.size(), share, Collections.max(hashed.values()));
-            assertEquals((addresses + nodes.size() - 1) / nodes.size(), share);
-            assertTrue(share <= Collections.max(hashed.values()));
+            assertEquals(Math.ceilDiv(ADDRESSES, count), largest(homes));
+            String row = "| %1$d | %2$d / %3$d | %4$d / %5$d | %4$d / %3$d |"
+                    .formatted(count, largest(homes), largest(hashed), largest(newHomes), largest(hashedAnew));
+            assertTrue(page.contains(row), "docs/performance.md lacks " + row);
         }
+    }
+
+    private static int largest(List<String> places) {
+        return places.stream()
+                .distinct()
+                .mapToInt(node -> Collections.frequency(places, node))
+                .max()
+                .orElseThrow();
     }
 
     @Test
@@ -124,9 +142,10 @@ class HomeTableTest {
         assertEquals(5, new HashSet<>(homes.values()).size());
     }
 
-    private static void give(HomeTable table, List<String> nodes, IpAddress address) {
+    private static String give(HomeTable table, List<String> nodes, IpAddress address) {
         String node = table.fewest(nodes, List.of(address), Optional.empty()).orElseThrow();
         table.put(List.of(address), node);
+        return node;
     }
 
     private static List<String> nodes(int count) {
