@@ -58,7 +58,7 @@ class HomesTest {
             awaitAgreement(product, List.of(2, 2, 2));
 
             // Whoever takes over keeps them.
-            product.speaker(first).process().kill();
+            product.speaker(first).stop();
             assertTrue(
                     Await.until(HEARD, () -> !homes(product).containsValue(first.name())),
                     () -> homes(product).toString());

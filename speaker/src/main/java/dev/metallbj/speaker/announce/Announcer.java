@@ -358,7 +358,8 @@ public final class Announcer {
             // After the description: by an earlier one this node ranks last, and its stand-in would take over.
             around.gossip().open();
         }
-        if (seen.mayTakeOver() && due.isEmpty()) {
+        // Who leaves wins nothing by its own count, but its node would by that of a stand-in.
+        if (seen.mayTakeOver() && due.isEmpty() && !leaving) {
             stages.planner().settles().ifPresent(homecoming::settle);
         }
         if (!due.hasUrgent() && !stages.sender().hasFirstRounds()) {

@@ -99,8 +99,16 @@ final class Outage {
             }
             if (isSilent()) {
                 stopAsking();
+            } else if (hasAnswered()) {
+                askAnew(now);
             }
         }
+    }
+
+    /** A slow speaker that answered while it was suspected may have been killed since. */
+    private void askAnew(long now) {
+        becomeSilent(now);
+        verdict = Verdict.NONE;
     }
 
     boolean canBeAsked() {

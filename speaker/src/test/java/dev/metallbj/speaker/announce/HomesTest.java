@@ -83,6 +83,34 @@ class HomesTest {
     }
 
     @Test
+    void aSpeakerThatGoesBeforeItHasToldOfANewHomeIsStoodInFor() {
+        lab.speakers().giveNodesAddresses();
+        settle();
+        lab.moveByHand(lab.places().indexOf(1), "node-2");
+        lab.speakers().kill(1);
+        lab.run(30_000);
+
+        assertEquals(Map.of(), lab.takeMoves());
+    }
+
+    @Test
+    void anUpdateBringsNothingBackToANodeThatWasAway() {
+        lab.speakers().giveNodesAddresses();
+        settle();
+        lab.hasController = false;
+        lab.speakers().powerOff(1);
+        lab.run(1_500);
+        lab.speakers().start(1);
+        lab.run(3_000);
+        lab.takeMoves();
+
+        lab.speakers().replace(1);
+        lab.run(1_000);
+
+        assertEquals(Map.of(), lab.takeMoves());
+    }
+
+    @Test
     void withoutAControllerAddressesStayWhereTheyWentForAsLongAsItTakes() {
         settle();
         lab.hasController = false;

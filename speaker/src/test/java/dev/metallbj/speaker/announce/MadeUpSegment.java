@@ -236,6 +236,13 @@ final class MadeUpSegment {
         }
     }
 
+    /** Cordons a node that has an address, or ends that. */
+    void cordon(int number, boolean isCordoned) {
+        cluster.nodes.put(
+                name(number), new NodeView(name(number), Map.of(), false, isCordoned, List.of(address(number))));
+        hosts.forEach(host -> host.bench.inbox.clusterChanged());
+    }
+
     private static IpAddress address(int number) {
         return IpAddress.parse("198.51.96." + (10 + number));
     }
@@ -505,7 +512,9 @@ final class MadeUpSegment {
             if (status == Status.ALIVE) {
                 receive(host, j);
             }
-            host.bench.gossip.peer(name(j), new Peer(status, meta(hosts.get(j)), now, now));
+            Optional<MemberMeta> said =
+                    known != null && wireSide[host.number] != wireSide[j] ? known.meta() : meta(hosts.get(j));
+            host.bench.gossip.peer(name(j), new Peer(status, said, now, now));
             host.bench.inbox.clusterChanged();
         }
     }

@@ -34,6 +34,11 @@ final class SegmentWithHomes {
     private long nobodySince;
     long longestNobody;
 
+    private long doubledSince;
+
+    /** For how long an address was answered for with several hardware addresses. */
+    long longestDoubled;
+
     SegmentWithHomes(int speakers, int addresses, long seed) {
         this(speakers, addresses, seed, RuleNegotiation.NEWEST);
     }
@@ -132,9 +137,11 @@ final class SegmentWithHomes {
 
     private void look() {
         boolean isAnyMissing = false;
+        boolean isAnyDoubled = false;
         for (String ip : ips) {
             List<Integer> answering = segment.answered(ip);
             isAnyMissing |= answering.isEmpty();
+            isAnyDoubled |= answering.size() > 1 && Set.copyOf(answering).size() > 1;
             if (answering.size() == 1) {
                 Integer last = places.put(ip, answering.getFirst());
                 if (last != null && !last.equals(answering.getFirst())) {
@@ -147,6 +154,8 @@ final class SegmentWithHomes {
             nobodySince = elapsed;
         }
         longestNobody = Math.max(longestNobody, elapsed - nobodySince);
+        doubledSince = isAnyDoubled ? doubledSince : elapsed;
+        longestDoubled = Math.max(longestDoubled, elapsed - doubledSince);
     }
 
     /** The number of the node whose hardware address is answered for each address, in the order of the Services. */

@@ -111,6 +111,18 @@ class StandInTest {
         assertEquals(0, doubled);
     }
 
+    /** As within a CPU quota: gossip suspects it, and it still answers on the wire. */
+    @Test
+    void aCrashOfASlowSpeakerMovesNothing() {
+        segment.gossipSide[NODE] = 1;
+        run(300);
+        segment.kill(NODE);
+        run(5_000);
+
+        assertEquals(0, moves);
+        assertTrue(longestSilence < 560, "ms without an answer: " + longestSilence);
+    }
+
     @Test
     void aPowerCutMeanwhileIsNoticedAsFastAsAnyOther() {
         segment.replace(NODE);

@@ -45,9 +45,9 @@ final class Handover {
     static Handover begin(HandOver plan, long now) {
         long limit = switch (plan.manner()) {
             case WITHOUT_ENDPOINT -> LIMIT_WITHOUT_ENDPOINT;
-            case LEAVING, REPLACED -> plan.toOriginal() ? LIMIT_TO_ORIGINAL : LIMIT_LEAVING;
+            case LEAVING -> plan.toOriginal() ? LIMIT_TO_ORIGINAL : LIMIT_LEAVING;
             case UNTIL_SEEN -> NO_LIMIT;
-            case ORDINARY -> plan.toOriginal() ? LIMIT_TO_ORIGINAL : LIMIT;
+            case ORDINARY, REPLACED -> plan.toOriginal() ? LIMIT_TO_ORIGINAL : LIMIT;
             case AT_ONCE, WITHOUT_INTERFACE -> 0;
         };
         return new Handover(plan, !plan.toOriginal(), now + limit, now + ASK_AFTER);

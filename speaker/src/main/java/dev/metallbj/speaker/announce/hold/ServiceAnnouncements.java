@@ -305,10 +305,12 @@ public final class ServiceAnnouncements {
                 .isPresent();
     }
 
-    /** Whether this node announces the Service, or goes on as if it did. */
+    /** Whether this node announces the Service, or goes on as if it did; not what it answers for in the name of another. */
     private boolean isOurs(String service) {
-        Handover handover = announced.getOrDefault(service, Current.NOTHING).handover;
-        return announced.containsKey(service) && (handover == null || handover.isEndless());
+        Current known = announced.get(service);
+        return known != null
+                && known.coverage.standIn().isEmpty()
+                && (known.handover == null || known.handover.isEndless());
     }
 
     /**

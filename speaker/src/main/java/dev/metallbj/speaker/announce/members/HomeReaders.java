@@ -61,6 +61,8 @@ public final class HomeReaders {
                 .forEach((name, peer) -> peer.meta()
                         .map(meta -> meta.homes().seen())
                         .filter(seen -> seen < expected)
+                        // Who is gone says nothing new, and its node may still have its addresses.
+                        .filter(_ -> peer.isLive() || behind.containsKey(name))
                         .ifPresent(seen -> found.put(name, seen)));
         return Map.copyOf(found);
     }
