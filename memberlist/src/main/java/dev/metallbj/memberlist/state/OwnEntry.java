@@ -88,6 +88,9 @@ final class OwnEntry {
     }
 
     private void change(Bytes meta, Versions versions, long now) {
+        if (leaving) {
+            return; // news of a higher incarnation would make it a member again
+        }
         long next = Math.min(node.incarnation() + 1, MAX_INCARNATION);
         node.alive(node.endpoint(), meta, versions, next, now);
         announce();

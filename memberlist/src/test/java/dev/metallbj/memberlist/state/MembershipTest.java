@@ -229,6 +229,16 @@ final class MembershipTest {
         assertTrue(alone.step(0, new Input.Leave()).contains(new Output.LeaveSent()), "nobody to tell");
     }
 
+    @Test
+    void whoLeavesDoesNotComeBackWithNewMetadata() {
+        join("peer", PEER, OURS);
+        me.step(now, new Input.Leave());
+        me.step(now, new Input.MetaChanged(Bytes.of(new byte[] {'M', 2})));
+
+        assertTrue(sentTo(PEER, runFor(Duration.ofSeconds(1))).contains(new Message.Dead(1, "me", "me")));
+        assertFalse(me.self().isLive());
+    }
+
     /** How the machine of a pinged member behaves. */
     private enum Kernel {
         /** Answers nothing. */
