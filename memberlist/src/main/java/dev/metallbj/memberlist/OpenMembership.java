@@ -147,6 +147,7 @@ final class OpenMembership implements AutoCloseable {
             receive(Bounds.READING);
         } else {
             streams.ready(key);
+            delegate.turned(); // within a CPU quota several exchanges in a row would look like a stop
             // One stream may bring a whole group: who has sent a ping meanwhile must not wait for the next as well.
             receive(Bounds.READING_BETWEEN);
         }
@@ -199,7 +200,7 @@ final class OpenMembership implements AutoCloseable {
     void handOff() {
         for (Input.Received news = handoff.takeNewest(); news != null; news = handoff.takeNewest()) {
             if (news.message() instanceof Message.Dead dead && isNewsOfSelf(dead)) {
-                arrival.buried(clock.now());
+                arrival.buried(membership.self(), clock.now());
             }
             step(news);
         }
