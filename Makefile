@@ -23,7 +23,7 @@ demo-bgp: dist apiserver routers ## show BGP with a real router, half a minute
 	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo --bgp
 
 screenshots: dist apiserver ## take the pictures of the status page in docs/pictures, half a minute
-	@lab/setup/packages.sh browser
+	@lab/setup/packages.sh browser routers
 	@$(LAB_JAVA) dev.metallbj.lab.page.Screenshots
 
 pictures: dist apiserver ## redraw docs/pictures from a part of the demo, half a minute

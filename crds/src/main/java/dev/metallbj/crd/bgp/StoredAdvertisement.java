@@ -4,7 +4,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import java.util.List;
 
-/** Reads an advertisement for those who only show what it selects. A function: no state, any thread. */
+/** Reads an advertisement for those who only ask what it selects. A function: no state, any thread. */
 public final class StoredAdvertisement {
     private StoredAdvertisement() {}
 

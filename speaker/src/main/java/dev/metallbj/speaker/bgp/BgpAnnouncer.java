@@ -6,13 +6,14 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.BgpConfig;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.ParsedConfig;
-import dev.metallbj.crd.bgp.AdvertisedPools;
 import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
+import dev.metallbj.crd.bgp.StoredAdvertisement;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.runtime.http.Health;
@@ -45,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -212,8 +214,8 @@ public final class BgpAnnouncer implements ClusterFollower {
                 node.labels(),
                 rules.map(RouteRules::config).orElse(BgpConfig.EMPTY));
         report(parsed);
-        Optional<Set<String>> advertised = Optional.of(
-                objects.peers().isEmpty() ? Set.of() : AdvertisedPools.of(objects.advertisements(), pools.pools()));
+        Optional<Set<String>> advertised =
+                Optional.of(objects.peers().isEmpty() ? Set.of() : advertisedPools(objects, pools.pools()));
         if (!advertised.equals(advertisedPools)) {
             advertisedPools = advertised;
             cluster.followerChanged();
@@ -226,6 +228,13 @@ public final class BgpAnnouncer implements ClusterFollower {
             changedServices.addAll(table.services());
             cluster.forEachService(changedServices::add);
         }
+    }
+
+    /** On whatever node. */
+    private static Set<String> advertisedPools(BgpObjects objects, List<Pool> pools) {
+        return objects.advertisements().stream()
+                .flatMap(one -> StoredAdvertisement.read(one, pools).pools().stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private void report(ParsedBgp parsed) {
