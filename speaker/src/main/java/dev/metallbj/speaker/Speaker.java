@@ -68,7 +68,7 @@ public final class Speaker {
      */
     private static final long HAND_OVER_MILLIS = 2_500;
 
-    /** Within this time the API server has told that this Pod is deleted, or it is stopped for another reason. */
+    /** Within this time the API server has told that this Pod is deleted, or it is stopped for another reason. Within a CPU quota up to three times as long. */
     private static final long REPLACED_MILLIS = 300;
 
     /** Everybody is told that this speaker goes; those who were not are told by others. */

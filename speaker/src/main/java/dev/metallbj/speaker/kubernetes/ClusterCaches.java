@@ -246,8 +246,10 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
      * later than the signal that ends this process; without an API server the answer is no.
      */
     public boolean awaitReplacement(long millis) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        while (!isReplaced() && System.nanoTime() - end < 0) {
+        // Looks are counted, not time: while a CPU quota stops this process, the watch gets nowhere either.
+        long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        long end = System.nanoTime() + 3 * nanos;
+        for (long looks = nanos / LOOK_NANOS; looks > 0 && !isReplaced() && System.nanoTime() - end < 0; looks--) {
             LockSupport.parkNanos(this, LOOK_NANOS);
         }
         return isReplaced();
@@ -256,6 +258,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private boolean isReplaced() {
         return ownPod().filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
                         .isPresent()
+                && nodes.isUp(scope.node()) // not while it shuts down
                 && nodes.own().filter(own -> !own.unschedulable()).isPresent();
     }
 
