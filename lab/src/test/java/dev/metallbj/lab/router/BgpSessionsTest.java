@@ -165,8 +165,10 @@ class BgpSessionsTest {
     void moreThanTheRouterTakesAndItsRestart() {
         Bird bird = new Bird(bgp.lab, frr.host());
         bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
-        bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
         bgp.objects.peer(frr, ONLY_NODE_A);
+        // With an End-of-RIB behind the route too many, BIRD resets the connection before its NOTIFICATION is out.
+        bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
+        bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
         awaitEvent("the router takes fewer prefixes than the 2 that this node sends");
         bgp.objects.delete("BGPAdvertisement", "more");
         bird.kill();

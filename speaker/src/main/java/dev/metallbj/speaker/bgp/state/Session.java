@@ -211,7 +211,11 @@ public final class Session {
     /** The connection was closed by the other side, or broke. */
     public void disconnected(long now) {
         if (state == SessionState.ESTABLISHED) {
-            fail(Kind.DOWN, Optional.empty(), "the router has closed the connection", now);
+            // A router that closes with UPDATEs unread resets the connection, which may swallow its NOTIFICATION.
+            String hint = now - establishedAt < SECOND
+                    ? " as soon as it got routes: see its log, and its limit of prefixes"
+                    : "";
+            fail(Kind.DOWN, Optional.empty(), "the router has closed the connection" + hint, now);
         } else if (state.isConnected() && reasonIsFromRouter) {
             // For a while after an error, routers hang up without a word.
             failByRouter(Optional.empty(), reason, now);
