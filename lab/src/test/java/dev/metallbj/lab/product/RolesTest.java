@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.crd.ServiceL2Status;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BGPSessionState;
 import dev.metallbj.crd.bgp.ServiceBGPStatus;
@@ -20,6 +21,7 @@ import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -138,21 +140,36 @@ class RolesTest {
                 List.of("controller", "speaker-" + lab.nodes().getFirst().name())) {
             merge("ConfigurationState", state, "{\"metadata\": {\"labels\": {\"metallb.io/component-type\": \"x\"}}}");
         }
-        String l2 = lab.kubernetes()
-                .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
-                .inNamespace(SYSTEM)
-                .list()
-                .getItems()
-                .getFirst()
-                .getMetadata()
-                .getName();
-        merge("ServiceL2Status", l2, "{\"metadata\": {\"labels\": {\"metallb.io/service-name\": \"x\"}}}");
-        await("the label is put right", () -> count("ServiceL2Status") == 1 && !labels().contains("x"));
+        awaitStatusLabelPutRight();
         install(POOLS.replaceAll("- \\{name: second.*\n", "")
                 .replace(", {name: second, ipAddressPools: [second]}", ""));
         await("the second pool is pruned", () -> count("IPAddressPool") == 2 && count("L2Advertisement") == 1);
         lab.kubernetes().services().inNamespace("default").withName("web").delete();
         await("no status", () -> count("ServiceL2Status") == 0);
+    }
+
+    /** The speakers may still be behind the changes of the address, and delete the status that is edited here. */
+    private void awaitStatusLabelPutRight() {
+        await("a speaker puts the label right", () -> {
+            if (!labels().contains("x")) {
+                all(ServiceL2Status.class).forEach(this::mislabel);
+            }
+            return lab.apiServer().audit(lab.user(Program.Kind.SPEAKER)).stream()
+                    .anyMatch(request ->
+                            request.verb().equals("patch") && request.resource().equals("servicel2statuses"));
+        });
+        await("the label is right", () -> labels().equals(Set.of("web")));
+    }
+
+    private void mislabel(ServiceL2Status status) {
+        try {
+            merge(
+                    "ServiceL2Status",
+                    status.getMetadata().getName(),
+                    "{\"metadata\": {\"labels\": {\"metallb.io/service-name\": \"x\"}}}");
+        } catch (KubernetesClientException gone) {
+            assertEquals(404, gone.getCode(), gone::toString);
+        }
     }
 
     /** Nobody has the router's address: statuses are written whether a session is up or not. */
