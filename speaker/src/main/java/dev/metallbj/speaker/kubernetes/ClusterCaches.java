@@ -53,9 +53,9 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
 
     private static final long LOOK_NANOS = Duration.ofMillis(10).toNanos();
 
-    private final KubernetesClient client;
     private final Scope scope;
     private final Informers informers;
+    private final Informers ownPodInformer;
     private final Inbox inbox;
     private final ServiceFilter filter;
     private final EventRecorder events;
@@ -76,9 +76,10 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /** Declares the caches; {@link #start} begins to fill them. */
     public ClusterCaches(
             KubernetesClient client, Scope scope, Inbox inbox, ClientMetrics metrics, EventRecorder events) {
-        this.client = client;
+
         this.scope = scope;
         this.informers = new Informers(client);
+        this.ownPodInformer = new Informers(client);
         this.filter = new ServiceFilter(scope.loadBalancerClass());
         this.events = events;
         this.inbox = inbox;
@@ -127,9 +128,9 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public void follow(ClusterFollower other) {
         follower = Optional.of(other);
         if (speakerPodCache.isEmpty() && !scope.ownPod().isEmpty()) {
-            Informers own = new Informers(client);
-            ownPodCache = Optional.of(own.add(Selection.one(scope.namespace(), scope.ownPod(), Pod.class), _ -> {}));
-            own.start();
+            ownPodCache = Optional.of(
+                    ownPodInformer.add(Selection.one(scope.namespace(), scope.ownPod(), Pod.class), _ -> {}));
+            ownPodInformer.start();
         }
     }
 
@@ -335,6 +336,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public void close() {
         members.ifPresent(PodMembers::close);
         informers.close();
+        ownPodInformer.close();
     }
 
     // A Service that is gone meanwhile needs no Event.
