@@ -23,8 +23,8 @@ import dev.metallbj.speaker.announce.Announcer;
 import dev.metallbj.speaker.announce.AnnouncerLoop;
 import dev.metallbj.speaker.announce.Inbox;
 import dev.metallbj.speaker.announce.Settings;
+import dev.metallbj.speaker.announce.Startup;
 import dev.metallbj.speaker.announce.Surroundings;
-import dev.metallbj.speaker.announce.WarmUp;
 import dev.metallbj.speaker.announce.hold.Announcements;
 import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
@@ -46,7 +46,6 @@ import dev.metallbj.speaker.memberlist.MemberlistGossip;
 import dev.metallbj.speaker.report.SpeakerReports;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -77,11 +76,6 @@ public final class Speaker {
     /** A stop that takes longer than this is cut off; with what follows it fits the 5 s that the chart gives a speaker. */
     private static final long STOP_MILLIS = 3_500;
 
-    /** Within a CPU quota, the words about what was announced at the start take the seconds after it. */
-    private static final Duration WARM_UP_AFTER = Duration.ofSeconds(8);
-
-    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(500);
-
     private Speaker() {}
 
     /** Exits with 0 after SIGTERM, 1 when it cannot start, 2 when the command line is wrong. */
@@ -102,6 +96,7 @@ public final class Speaker {
         // waits for the first sign of life.
         Health health = new Health();
         Health.Condition ready = health.condition("announcer", "not started");
+        Startup startup = new Startup(health);
         HealthHttp.start(flags, health);
         Inbox inbox = new Inbox();
 
@@ -223,8 +218,12 @@ public final class Speaker {
             bgp.leave(isReplaced);
             stop(loop, member, bgp, mayStay && isReplaced);
         });
-        warmUp(loop);
-        waitForTermination();
+        try {
+            startup.finish(loop, () -> mayStay && gossip.group().hasLive());
+            new CountDownLatch(1).await(); // until SIGTERM
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         return CommandLine.OK;
     }
 
@@ -288,25 +287,6 @@ public final class Speaker {
             }
             done &= bgp.awaitLeft();
             LOG.info(done ? "speaker stopped" : "speaker stopped before everything was withdrawn");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Only then: within a CPU quota it would make the first announcement wait for seconds. */
-    private static void warmUp(AnnouncerLoop loop) {
-        try {
-            loop.awaitReady();
-            Thread.sleep(WARM_UP_AFTER);
-            WarmUp.run(WARM_UP_PAUSE);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void waitForTermination() {
-        try {
-            new CountDownLatch(1).await();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** A running controller or speaker. Any thread. */
@@ -30,6 +31,9 @@ public final class Program {
 
     /** Where the controller's status page is, without {@code --status-page-port}. */
     public static final int STATUS_PAGE_PORT = 7480;
+
+    /** Each probe is paid from the program's CPU quota. */
+    private static final Duration LIMITED_PACE = Duration.ofMillis(250);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
     private static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
@@ -189,7 +193,9 @@ public final class Program {
      * @throws IllegalStateException if it has not within {@code limit}, or ended; the message has what was missing, and the end of the log
      */
     public void awaitReady(Duration limit) {
-        if (!Await.until(limit, () -> !child.isAlive() || isReady()) || !child.isAlive()) {
+        BooleanSupplier isOver = () -> !child.isAlive() || isReady();
+        boolean inTime = limits.isPresent() ? Await.every(LIMITED_PACE, limit, isOver) : Await.until(limit, isOver);
+        if (!inTime || !child.isAlive()) {
             throw complaint("is not ready" + (child.isAlive() ? " (" + readiness() + ")" : ""), limit);
         }
     }

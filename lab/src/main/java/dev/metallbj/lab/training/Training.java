@@ -5,10 +5,12 @@ import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.ServiceHome;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
+import dev.metallbj.speaker.packet.MacAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes the AOT caches of both programs, as built in {@link ProjectFiles#dist}, by a run in which they do what they do in a cluster: a webhook called, pools, addresses, an announcement, gossip, a handover, a scrape, the end.
+ * Makes the AOT caches of both programs, as built in {@link ProjectFiles#dist}, by a run in which they do what they do in a cluster: a webhook called, pools, addresses, an announcement, gossip, a handover, a stand-in, a scrape, the end.
  *
  * <p>Does nothing where they are up to date. Exit codes: 0 made, 1 something failed, 2 it cannot run here.
  */
@@ -111,7 +113,10 @@ public final class Training {
         apply("l2advertisement-full.yaml", OPERATOR);
         controller.metrics();
         speaker.metrics();
-        other.stop();
+        standIn(other, addresses.getLast());
+        Program next = lab.startSpeaker(lab.nodes().getLast());
+        next.awaitReady(LIMIT);
+        next.stop();
         lab.kubernetes()
                 .services()
                 .inNamespace(USERS)
@@ -121,6 +126,21 @@ public final class Training {
         await(
                 addresses.getLast() + " announced",
                 () -> !lab.client().arp(addresses.getLast()).isEmpty());
+    }
+
+    /** As in every rolling update. Classes that had to be loaded then would take most of a second of a CPU quota. */
+    private void standIn(Program other, String address) {
+        Node node = lab.nodes().getLast();
+        other.awaitReady(LIMIT);
+        ServiceHome.set(lab.kubernetes(), USERS, SERVICES.getLast(), node);
+        MacAddress mac = MacAddress.parse(node.host().addresses().mac());
+        await(
+                address + " at " + node,
+                () -> lab.client().arp(address).stream()
+                        .anyMatch(answer -> answer.mac().equals(mac)));
+        Await.pause(Duration.ofSeconds(1)); // they test whether frames in another name pass
+        other.kill();
+        await("a stand-in for " + node, () -> !lab.client().arp(address).isEmpty());
     }
 
     private void apply(String file, String namespace) {

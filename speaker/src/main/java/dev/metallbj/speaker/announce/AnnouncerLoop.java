@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.announce;
 
 import dev.metallbj.runtime.http.Health;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -56,9 +57,9 @@ public final class AnnouncerLoop {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Waits until the announcer has been ready once: what this node is to announce after its start it announces. */
-    public void awaitReady() throws InterruptedException {
-        started.await();
+    /** Waits until the announcer has been ready once: what this node is to announce after its start it announces. False if not within the limit. */
+    boolean awaitReady(Duration limit) throws InterruptedException {
+        return started.await(limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void run() {

@@ -52,7 +52,7 @@ import java.util.function.Consumer;
  * Takes over made-up addresses from a made-up dead node, once the program has started and without any effect. A JVM does everything slowly the first
  * time: on a tenth of a core the first real failover would take a second more than the second one.
  */
-public final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
+final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final String NODE = "warm-up-1";
     private static final String OTHER = "warm-up-2";
     private static final int SERVICES = 48;
@@ -106,25 +106,30 @@ public final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
 
     private WarmUp() {}
 
+    /** Blocks for a while. */
+    interface Pause {
+        void take() throws InterruptedException;
+    }
+
     /**
      * Takes some 200 milliseconds of CPU, in portions. Any thread; nothing is shared with the program.
      *
      * @param pause between two portions, so that they do not take a CPU quota from what is not made up
      */
-    public static void run(Duration pause) throws InterruptedException {
+    static void run(Pause pause) throws InterruptedException {
         new WarmUp().play(pause);
     }
 
-    private void play(Duration pause) throws InterruptedException {
+    private void play(Pause pause) throws InterruptedException {
         stages.planner().follow(OPEN, true);
         stages.sender().followLinks(0);
         for (int round = 0; round < ROUNDS; round++) {
             turn(Status.ALIVE, round * 2L * ROUND_NANOS);
-            Thread.sleep(pause);
+            pause.take();
             suspect(round * 2L * ROUND_NANOS + ROUND_NANOS / 2);
             turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS);
             turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS + STAND_IN.toNanos());
-            Thread.sleep(pause);
+            pause.take();
         }
     }
 

@@ -139,7 +139,7 @@ final class Passages {
     }
 
     /**
-     * Begins a test, unless one is under way.
+     * Begins a test, unless one is under way that is as urgent: the only witness of a routine test may be the speaker that leaves.
      *
      * @param mac of the node that has the address
      * @param witnesses speakers in the same segment; none = nothing happens
@@ -153,7 +153,7 @@ final class Passages {
             boolean isUrgent,
             long now) {
         Segment segment = segments.get(interfaceName);
-        if (segment == null || !segment.tests.isEmpty() || witnesses.isEmpty()) {
+        if (segment == null || witnesses.isEmpty() || !segment.tests.isEmpty() && (segment.isUrgent || !isUrgent)) {
             return;
         }
         List<PassageTest> tests = new ArrayList<>(witnesses.size());

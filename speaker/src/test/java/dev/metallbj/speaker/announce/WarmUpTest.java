@@ -9,7 +9,7 @@ class WarmUpTest {
     @Test
     void endsSoonAndChangesNothing() throws InterruptedException {
         long begin = System.nanoTime();
-        WarmUp.run(Duration.ZERO);
+        WarmUp.run(() -> {});
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         assertTrue(took.compareTo(Duration.ofSeconds(10)) < 0, took + " for some tens of milliseconds of CPU");
     }
