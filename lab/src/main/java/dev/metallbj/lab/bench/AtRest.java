@@ -13,18 +13,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What both programs cost while nothing happens, as {@code kubectl top} and the power meter show it: renewals of the Lease, gossip of three speakers, watches.
  */
 final class AtRest implements Measurement {
-    private static final int SERVICES = 1_300;
+    /** Memory has its limits up to this many Services. */
+    private static final int USUAL = 1_300;
+
+    private static final int MANY = 10_000;
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration SETTLED = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
+
+    /** Twice this time passes between the last change and the watch. */
+    private static final Duration QUIET = Duration.ofSeconds(30);
 
     /** More than they can use. */
     private static final int MILLI_CPU = 2_000;
@@ -40,7 +48,7 @@ final class AtRest implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Duration watched = Duration.ofSeconds(effort.of(120, 30));
+        Duration watched = Duration.ofSeconds(effort.of(60, 30));
         // Pages count for the first who reads them, as on a node where the image is new.
         Commands.run(
                 "find",
@@ -56,31 +64,43 @@ final class AtRest implements Measurement {
                 ";");
         try (Lab lab = BenchLab.startGossiping(NODES, progress)) {
             LoopbackWebhook.withCertificate(lab);
-            progress.step("creating " + SERVICES + " Services");
-            ManyServices.create(lab, SERVICES);
+            ManyServices services = ManyServices.none(lab);
             List<Watched> programs = new ArrayList<>();
             Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
             programs.add(new Watched(
-                    "the controller",
+                    "controller",
                     lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)),
                     group,
                     CONTROLLER));
             for (Node node : lab.nodes()) {
                 group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
                 programs.add(new Watched(
-                        "speaker " + programs.size() + " of " + NODES,
+                        "speaker " + programs.size(),
                         lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)),
                         group,
                         SPEAKER));
             }
             programs.forEach(one -> one.program.awaitReady(PATIENCE));
-            progress.step("waiting " + SETTLED.toSeconds() + " s until everything is done");
-            Await.pause(SETTLED);
-            progress.step("watching for " + watched.toSeconds() + " s");
-            programs.forEach(Watched::begin);
-            Await.pause(watched);
-            programs.forEach(one -> rows.accept(one.row(watched)));
+            for (int count : List.of(0, USUAL, MANY).subList(0, effort.of(3, 2))) {
+                progress.step(count + " Services; waiting until nothing has been written for a minute");
+                services.grow(count);
+                Await.settled(QUIET, PATIENCE, () -> writes(lab));
+                Await.pause(QUIET);
+                progress.step("watching for " + watched.toSeconds() + " s");
+                programs.forEach(Watched::begin);
+                Await.pause(watched);
+                programs.forEach(one -> rows.accept(one.row(count, watched)));
+            }
         }
+    }
+
+    /** Homes, statuses and Events are paced, and go on for minutes after the last address was given. */
+    private static long writes(Lab lab) {
+        return Stream.of(Program.Kind.values())
+                .flatMap(kind -> lab.apiServer().audit(lab.user(kind)).stream())
+                .filter(request -> Set.of("create", "patch", "delete").contains(request.verb())
+                        && !request.resource().equals("leases"))
+                .count();
     }
 
     /** One program, and what it had used when the watch began. */
@@ -108,16 +128,17 @@ final class AtRest implements Measurement {
             waits = ProcessUsage.waits(pid());
         }
 
-        Row row(Duration watched) {
+        Row row(int services, Duration watched) {
             ProcessUsage usage = ProcessUsage.of(pid());
             double seconds = watched.toNanos() / 1e9;
             return Row.of(
-                    subject,
+                    String.format(Locale.ROOT, "%s, %,d Services", subject, services),
                     Measure.of("CPU", usage.cpu().minus(cpu).toNanos() / 1e9 * 60 / seconds, "s/min")
                             .below(limits.cpu + 0.001),
                     Measure.of("wake-ups", newWaits() / seconds, "1/s"),
                     Measure.of("working set", group.workingSet() / MIB, "MiB"),
-                    Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB").below(limits.anonymous + 0.1),
+                    Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB")
+                            .below(services <= USUAL ? limits.anonymous + 0.1 : Measure.NO_LIMIT),
                     Measure.of("threads", usage.threads(), "").below(THREADS_LIMIT));
         }
 
