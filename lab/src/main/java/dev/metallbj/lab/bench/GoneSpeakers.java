@@ -33,7 +33,7 @@ final class GoneSpeakers implements Measurement {
             session.poweredOff();
         }
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
-            Session session = new Session(cluster, effort.of(10, 3), ", " + MILLI_CPU + "m", progress, rows);
+            Session session = new Session(cluster, effort.of(6, 3), ", " + MILLI_CPU + "m", progress, rows);
             session.replaced();
             session.killed();
         }
