@@ -14,6 +14,7 @@ import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -61,10 +63,28 @@ class WhatIfTest {
             serve("s" + i, i % 2 == 0 ? "Cluster" : "Local", "{}");
         }
         serve("first", "Cluster", "{metallb.io/loadBalancerIPs: 192.0.2.50, metallb.io/allow-shared-ip: dns}");
-        for (String service : addresses.keySet()) {
-            Await.until(
-                    PATIENCE, () -> product.answerers(addresses.get(service)).size() == 1);
-        }
+    }
+
+    /** The controller learns from statuses, which are written some time after an address is answered for. */
+    @BeforeEach
+    void controllerKnowsWhoAnswers() {
+        assertTrue(
+                Await.until(
+                        PATIENCE,
+                        () -> ask("/overview")
+                                        .path("services")
+                                        .valueStream()
+                                        .filter(this::isAsOnTheWire)
+                                        .count()
+                                == addresses.size()),
+                () -> ask("/overview").toString());
+    }
+
+    private boolean isAsOnTheWire(JsonNode service) {
+        return product.answerers(addresses.getOrDefault(service.path("name").asText(), "")).stream()
+                .map(Node::name)
+                .toList()
+                .equals(List.of(service.path("node").asText()));
     }
 
     private void apply(String yaml, String namespace) {
@@ -82,14 +102,19 @@ class WhatIfTest {
         addresses.put("default/" + name, product.awaitAddress("default", name));
     }
 
-    private JsonNode ask(String path) throws IOException {
-        Http.Reply reply = Http.get(product.lab().segment().namespace(), URL + path, Duration.ofSeconds(20), Map.of());
-        assertEquals(200, reply.status(), reply::body);
-        return new ObjectMapper().readTree(reply.body());
+    private JsonNode ask(String path) {
+        try {
+            Http.Reply reply =
+                    Http.get(product.lab().segment().namespace(), URL + path, Duration.ofSeconds(20), Map.of());
+            assertEquals(200, reply.status(), reply::body);
+            return new ObjectMapper().readTree(reply.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** With the most addresses, so that something moves. */
-    private Node busiest() throws IOException {
+    private Node busiest() {
         String name = "";
         int most = 0;
         for (JsonNode node : ask("/status?format=json").path("nodes")) {
@@ -114,17 +139,13 @@ class WhatIfTest {
 
     @Test
     @Order(1)
-    void eachNodeAndAddressIsTold() throws IOException {
+    void eachNodeAndAddressIsTold() {
         JsonNode overview = ask("/overview");
         assertTrue(overview.path("whole").asBoolean());
         assertEquals(nodes.size(), overview.path("nodes").size());
         for (JsonNode service : overview.path("services")) {
             String ip = addresses.getOrDefault(service.path("name").asText(), "");
             assertEquals(ip, service.path("addresses").path(0).asText());
-            assertEquals(
-                    product.answerers(ip),
-                    Set.of(product.lab().node(service.path("node").asText())),
-                    service::toString);
         }
         assertEquals(addresses.size(), overview.path("services").size());
         JsonNode nothing = ask("/overview?after=" + overview.path("revision").asText());
@@ -133,7 +154,7 @@ class WhatIfTest {
 
     @Test
     @Order(2)
-    void whereAddressesGoWhenANodeIsDrained() throws IOException {
+    void whereAddressesGoWhenANodeIsDrained() {
         Node node = busiest();
         JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
         node.setUnschedulable(true);
@@ -150,7 +171,7 @@ class WhatIfTest {
 
     @Test
     @Order(3)
-    void whereAddressesGoWhenANodeDies() throws IOException {
+    void whereAddressesGoWhenANodeDies() {
         Node node = busiest();
         JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
         node.host().unplug();
