@@ -48,7 +48,7 @@ final class GoneSpeakers implements Measurement {
                 cluster.owner().endSpeakerPod(lab.namespace());
                 cluster.speaker(cluster.owner()).stop();
                 Await.pause(GONE);
-                start(cluster.owner());
+                cluster.startSpeakerUntilReady(cluster.owner());
             });
             rows.accept(samples.stayed("speaker replaced" + limits, 1));
         }
@@ -58,7 +58,7 @@ final class GoneSpeakers implements Measurement {
             watch("speaker killed", samples, () -> {
                 cluster.speaker(cluster.owner()).kill();
                 Await.pause(GONE);
-                start(cluster.owner());
+                cluster.startSpeakerUntilReady(cluster.owner());
             });
             rows.accept(samples.stayed("speaker killed" + limits, Measure.NO_LIMIT));
         }
@@ -74,13 +74,7 @@ final class GoneSpeakers implements Measurement {
 
         private void restart(Node node) {
             cluster.speaker(node).stop();
-            start(node);
-        }
-
-        /** Waits as a rolling update does. Scraping all speakers meanwhile would take half of their quota. */
-        private void start(Node node) {
-            cluster.startSpeaker(node);
-            cluster.speaker(node).awaitReady(ProbedCluster.PATIENCE);
+            cluster.startSpeakerUntilReady(node);
         }
 
         /** The speaker first, and then the node. */
@@ -96,7 +90,7 @@ final class GoneSpeakers implements Measurement {
                     Await.pause(GONE);
                 });
                 owner.host().plugIn();
-                start(cluster.owner());
+                cluster.startSpeakerUntilReady(cluster.owner());
                 cluster.bringHome();
             }
             rows.accept(samples.moved("speaker killed, 3 s later the cable pulled", Duration.ZERO));
@@ -116,7 +110,7 @@ final class GoneSpeakers implements Measurement {
                         cluster.speaker(owner).kill();
                         Await.pause(GONE);
                     });
-                    start(cluster.owner());
+                    cluster.startSpeakerUntilReady(cluster.owner());
                 }
             }
             cluster.lab().segment().heal();

@@ -25,7 +25,7 @@ final class PlannedMoves implements Measurement {
             Node owner = cluster.owner();
             session.moves("label", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
             session.moves("cordon", () -> owner.setUnschedulable(true), () -> owner.setUnschedulable(false));
-            session.moves("SIGTERM", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeaker(owner));
+            session.moves("SIGTERM", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
             setTrafficPolicy(cluster, "Local");
             List<Node> both = List.of(owner, cluster.successor());
             session.moves(
@@ -42,10 +42,11 @@ final class PlannedMoves implements Measurement {
     /** As in a rolling update with the limits that many users set: both who hands over and who takes over stand still for most of the time. */
     private static void withinLimits(Effort effort, Progress progress, Consumer<Row> rows) {
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
-            Session session = new Session(cluster, effort.of(10, 3), progress, rows);
+            Session session = new Session(cluster, effort.of(6, 3), progress, rows);
             Node owner = cluster.owner();
             session.moves("label, 100m", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
-            session.moves("SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeaker(owner));
+            session.moves(
+                    "SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
         }
     }
 

@@ -118,6 +118,7 @@ final class ProbedCluster implements AutoCloseable {
             limits.put(node, limit(node));
             startSpeaker(node);
         }
+        speakers().forEach(speaker -> speaker.awaitReady(LOADED_PATIENCE));
         Announced.await(1 + settings.others, LOADED_PATIENCE, speakers());
         awaitMembers(NODES, settings.milliCpu > 0 ? LOADED_PATIENCE : PATIENCE);
     }
@@ -137,6 +138,12 @@ final class ProbedCluster implements AutoCloseable {
                         settings.speakerFlags,
                         Map.of("JAVA_OPTS", settings.speakerOptions),
                         requireNonNull(limits.get(node))));
+    }
+
+    /** As {@link #startSpeaker}, and waits as a rolling update does. {@link #awaitMembers} would scrape all speakers meanwhile, at the cost of their quotas. */
+    void startSpeakerUntilReady(Node node) {
+        startSpeaker(node);
+        speaker(node).awaitReady(PATIENCE);
     }
 
     /**
