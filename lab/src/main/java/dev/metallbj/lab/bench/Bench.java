@@ -46,7 +46,7 @@ public final class Bench {
                     new Limits()),
             Figure.of(
                     "rest",
-                    "both programs at rest: one controller, three speakers that gossip, 1,300 Services",
+                    "both programs at rest: one controller, three speakers that gossip, up to 10,000 Services",
                     new AtRest()),
             Figure.of(
                     "status-page",
