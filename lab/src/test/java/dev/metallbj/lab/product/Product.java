@@ -126,11 +126,11 @@ final class Product implements AutoCloseable {
     /** Waits until every speaker counts so many members alive. */
     void awaitMembers(int wanted) {
         List<Integer> all = Collections.nCopies(speakers.size(), wanted);
-        Await.until(PATIENCE, () -> membersAlive().equals(all));
-        assertEquals(
-                all,
-                membersAlive(),
-                () -> "members alive, by each speaker; " + log(speakers().getFirst()));
+        // Not looked at a second time: a suspicion that is still on its way may lower a count for a moment.
+        assertTrue(
+                Await.until(PATIENCE, () -> membersAlive().equals(all)),
+                () -> "the speakers count " + membersAlive() + " members alive, not " + wanted + "; "
+                        + log(speakers().getFirst()));
     }
 
     private List<Integer> membersAlive() {
@@ -207,8 +207,9 @@ final class Product implements AutoCloseable {
         if (!answerers(ip).equals(Set.of(winner))) {
             setHome(ip, winner);
         }
-        Await.until(PATIENCE, () -> answerers(ip).equals(Set.of(winner)));
-        assertEquals(Set.of(winner), answerers(ip), () -> "who answers for " + ip + "; " + log(speaker(winner)));
+        assertTrue(
+                Await.until(PATIENCE, () -> answerers(ip).equals(Set.of(winner))),
+                () -> ip + " is answered by " + answerers(ip) + ", not by " + winner + "; " + log(speaker(winner)));
         return winner;
     }
 
