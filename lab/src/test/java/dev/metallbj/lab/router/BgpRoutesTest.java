@@ -35,6 +35,7 @@ class BgpRoutesTest {
 
     private List<Router> routers;
     private Frr frr;
+    private Bird bird;
     private Node node;
 
     @BeforeAll
@@ -42,11 +43,8 @@ class BgpRoutesTest {
         bgp = new BgpLab(Lab.builder().nodes(1));
         node = bgp.lab.node("node-a");
         frr = new Frr(bgp.lab, bgp.host("frr"));
-        routers = List.of(
-                frr,
-                new Bird(bgp.lab, bgp.host("bird")),
-                new GoBgp(bgp.lab, bgp.host("gobgp")),
-                new ExaBgp(bgp.lab, bgp.host("exabgp")));
+        bird = new Bird(bgp.lab, bgp.host("bird"));
+        routers = List.of(frr, bird, new GoBgp(bgp.lab, bgp.host("gobgp")), new ExaBgp(bgp.lab, bgp.host("exabgp")));
         routers.forEach(Router::start);
         bgp.startPrograms();
     }
@@ -140,9 +138,11 @@ class BgpRoutesTest {
 
     @Test
     @Order(8)
-    void theFlagKeepsBgpOff() {
+    void aSpeakerSaysThatItStopsAndTheFlagKeepsBgpOff() {
         assertEquals(0, bgp.speaker(node).stop());
         awaitEverywhere(PREFIX, Set.of());
+        // Here, without BFD: its end may reach the router first, and end the session with the NOTIFICATION unread.
+        bgp.awaitText("the speaker is stopping", () -> bird.birdc("show protocols all node_a"));
         bgp.startSpeaker(node, "--bgp=false").awaitReady(BgpLab.PATIENCE);
         assertNothingOfBgp();
     }

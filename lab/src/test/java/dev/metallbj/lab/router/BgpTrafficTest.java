@@ -122,7 +122,6 @@ class BgpTrafficTest {
                     awaitServedBy(OTHERS);
                 })
                 .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
-        assertTrue(bird.birdc("show protocols all node_a").contains("the speaker is stopping"));
         assertFalse(bgp.events("dns").contains("L2Advertisement"), "a Service that BGP announces needs none");
     }
 
