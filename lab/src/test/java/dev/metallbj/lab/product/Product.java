@@ -10,11 +10,14 @@ import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceHome;
 import dev.metallbj.lab.probe.ArpAnswer;
+import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.packet.MacAddress;
 import io.fabric8.kubernetes.api.model.Service;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -121,6 +124,21 @@ final class Product implements AutoCloseable {
 
     List<Program> speakers() {
         return List.copyOf(speakers.values());
+    }
+
+    /** What the controller's status page answers at a path; anything but 200 fails. */
+    static String statusPage(Lab lab, String path) {
+        try {
+            Http.Reply reply = Http.get(
+                    lab.segment().namespace(),
+                    "http://127.0.0.1:" + Program.STATUS_PAGE_PORT + path,
+                    Duration.ofSeconds(20),
+                    Map.of());
+            assertEquals(200, reply.status(), reply::body);
+            return reply.body();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Waits until every speaker counts so many members alive. */

@@ -15,7 +15,6 @@ import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.AuditLog;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.chart.Helm;
-import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
@@ -158,7 +157,7 @@ class RolesTest {
                     .anyMatch(request ->
                             request.verb().equals("patch") && request.resource().equals("servicel2statuses"));
         });
-        await("the label is right", () -> labels().equals(Set.of("web")));
+        await("the label is right", () -> count("ServiceL2Status") == 1 && labels().equals(Set.of("web")));
     }
 
     private void mislabel(ServiceL2Status status) {
@@ -222,14 +221,7 @@ class RolesTest {
 
     /** Opens a path of the status page. */
     private String look(String path) {
-        try {
-            Http.Reply reply = Http.get(
-                    lab.segment().namespace(), "http://127.0.0.1:7480" + path, Duration.ofSeconds(20), Map.of());
-            assertEquals(200, reply.status(), reply::body);
-            return reply.body();
-        } catch (java.io.IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
+        return Product.statusPage(lab, path);
     }
 
     /** Applies what the chart renders, but has the API server call the webhook where it is: beside it. */

@@ -11,11 +11,9 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceEndpoint;
-import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +33,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WhatIfTest {
     private static final int SERVICES = 8;
-    private static final String URL = "http://127.0.0.1:7480";
 
     @AutoClose
     private Product product;
@@ -104,10 +101,7 @@ class WhatIfTest {
 
     private JsonNode ask(String path) {
         try {
-            Http.Reply reply =
-                    Http.get(product.lab().segment().namespace(), URL + path, Duration.ofSeconds(20), Map.of());
-            assertEquals(200, reply.status(), reply::body);
-            return new ObjectMapper().readTree(reply.body());
+            return new ObjectMapper().readTree(Product.statusPage(product.lab(), path));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
