@@ -3,13 +3,13 @@ package dev.metallbj.controller.lease;
 import dev.metallbj.controller.lease.state.LeaseRecord;
 import dev.metallbj.controller.lease.state.SeenLease;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
+import dev.metallbj.runtime.kubernetes.MergePatch;
 import dev.metallbj.runtime.kubernetes.model.Lease;
 import dev.metallbj.runtime.kubernetes.model.LeaseSpec;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
@@ -67,12 +67,16 @@ final class LeaseApi {
                 : patch(client, lease, before.get().resourceVersion())));
     }
 
-    private static Lease patch(KubernetesClient client, Lease lease, String resourceVersion) {
+    private Lease patch(KubernetesClient client, Lease lease, String resourceVersion) {
         lease.getMetadata().setResourceVersion(resourceVersion);
-        String text = client.getKubernetesSerialization()
-                .asJson(Map.of("metadata", lease.getMetadata(), "spec", lease.getSpec()));
-        // An object in place of a name: of a name the client would read the object first.
-        return client.resource(lease).patch(PatchContext.of(PatchType.JSON_MERGE), text);
+        URI object = URI.create(
+                client.getMasterUrl() + "apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases/" + name);
+        return MergePatch.write(
+                client,
+                object,
+                Map.of("metadata", lease.getMetadata(), "spec", lease.getSpec()),
+                requests.limit(),
+                Lease.class);
     }
 
     static SeenLease seen(Lease lease) {

@@ -1,9 +1,8 @@
 package dev.metallbj.runtime.kubernetes;
 
+import dev.metallbj.runtime.kubernetes.transport.Transport;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
-import java.net.http.HttpClient;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
@@ -13,7 +12,7 @@ import java.util.concurrent.ExecutorService;
  */
 final class ClientThreads implements KubernetesClientBuilder.ExecutorSupplier {
 
-    private final ExecutorService answers = WorkThreads.lasting("kubernetes-http");
+    private final Transport transport = new Transport();
     private final ExecutorService callbacks = WorkThreads.lasting("kubernetes-callbacks");
 
     /** The thread that calls listeners. */
@@ -24,29 +23,18 @@ final class ClientThreads implements KubernetesClientBuilder.ExecutorSupplier {
 
     /** The thread that reads answers. */
     Executor reader() {
-        return answers;
+        return transport.reader();
     }
 
     /** Called when the client is closed. */
     @Override
     public void onClose(Executor executor) {
         callbacks.shutdownNow();
-        answers.shutdown();
+        transport.close();
     }
 
     /** Makes the HTTP client that reads answers on its thread. */
-    JdkHttpClientFactory http() {
-        return new JdkHttpClientFactory() {
-            @Override
-            protected HttpClient.Builder createNewHttpClientBuilder() {
-                return HttpClient.newBuilder().executor(answers);
-            }
-
-            // Comes last, after the client's own parameters of TLS.
-            @Override
-            protected void additionalConfig(HttpClient.Builder builder) {
-                builder.sslParameters(TlsPreference.parameters());
-            }
-        };
+    Transport http() {
+        return transport;
     }
 }

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.transport;
 
 import javax.net.ssl.SSLParameters;
 

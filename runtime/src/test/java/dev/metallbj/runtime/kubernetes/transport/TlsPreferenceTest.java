@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,0 +1,131 @@
+package dev.metallbj.runtime.kubernetes.transport;
+
+import dev.metallbj.runtime.http.CertificateExtensions;
+import dev.metallbj.runtime.http.CertificateWriter;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import javax.security.auth.x500.X500Principal;
+
+/** A server on loopback whose every step the test makes itself. */
+final class TlsServer implements AutoCloseable {
+
+    private static final int PATIENCE_MILLIS = 30_000;
+    private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
+
+    private final X509Certificate certificate;
+    private final SSLServerSocket socket;
+    private final List<Socket> accepted = new ArrayList<>();
+
+    /** With a certificate of its own for 127.0.0.1, and for no name. */
+    TlsServer() throws IOException, GeneralSecurityException {
+        InetAddress address = InetAddress.ofLiteral("127.0.0.1");
+        KeyPair pair = CertificateWriter.newKey();
+        X500Principal name = new X500Principal("CN=api");
+        certificate = CertificateWriter.write(
+                new CertificateWriter.Content(
+                        name,
+                        pair.getPublic(),
+                        Instant.EPOCH,
+                        Instant.now().plus(Duration.ofDays(1)),
+                        List.of(CertificateExtensions.names(List.of(), List.of(address)))),
+                name,
+                pair.getPrivate());
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("api", pair.getPrivate(), new char[0], new X509Certificate[] {certificate});
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        socket = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0, 10, address);
+        socket.setSoTimeout(PATIENCE_MILLIS);
+    }
+
+    int port() {
+        return socket.getLocalPort();
+    }
+
+    /** As a kubeconfig has it. */
+    String authority() throws GeneralSecurityException {
+        return Base64.getEncoder().encodeToString(certificate.getEncoded());
+    }
+
+    void allowOnly(String protocol, String group) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(new String[] {protocol});
+        parameters.setNamedGroups(new String[] {group});
+        socket.setSSLParameters(parameters);
+    }
+
+    SSLSocket accept() throws IOException {
+        Socket client = socket.accept();
+        accepted.add(client);
+        client.setSoTimeout(PATIENCE_MILLIS);
+        return (SSLSocket) client;
+    }
+
+    /** The next request, head and body. */
+    static String read(Socket client) throws IOException {
+        InputStream in = client.getInputStream();
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException(head.toString());
+            }
+            head.append((char) next);
+        }
+        Matcher length = LENGTH.matcher(head);
+        return head
+                + new String(
+                        in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0), StandardCharsets.UTF_8);
+    }
+
+    /** @param text with {@code |} for the end of a line */
+    static void write(Socket client, String text) throws IOException {
+        client.getOutputStream().write(text.replace("|", "\r\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Answers the next request with an ASCII body, and returns the request. */
+    static String answer(Socket client, String body) throws IOException {
+        String request = read(client);
+        write(client, "HTTP/1.1 200 OK|Content-Length: " + body.length() + "||" + body);
+        return request;
+    }
+
+    /** Without waiting for the client's farewell, as the JDK does where reading has a time limit. */
+    static void hangUp(Socket client) throws IOException {
+        if (!client.isClosed()) {
+            client.setSoTimeout(0);
+            client.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+        for (Socket client : accepted) {
+            hangUp(client);
+        }
+    }
+}
