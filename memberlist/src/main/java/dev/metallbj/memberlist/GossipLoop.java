@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ final class GossipLoop implements Runnable {
     private final Confirmation confirmation = new Confirmation();
     private final Arrival arrival = new Arrival();
     private final Roster roster;
+    private final Predicate<String> isLive;
     private final ProblemLog problems;
     private final CountDownLatch quiet = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -87,6 +89,7 @@ final class GossipLoop implements Runnable {
         this.meter = delegate.meter();
         this.requests = requests;
         this.roster = new Roster(settings.node(), clock);
+        this.isLive = roster::isLive;
         this.problems = new ProblemLog(meter, delegate::problem, delegate::problems);
         this.view = view(Map.of());
         try {
@@ -335,7 +338,7 @@ final class GossipLoop implements Runnable {
         long now = clock.now();
         boolean peersChanged = updateRoster(now);
         boolean phaseChanged = (requests.isOpen() || startRule.phase() != View.Phase.STARTING)
-                && startRule.update(now, roster::isLive, roster.anyLive());
+                && startRule.update(now, isLive, roster.anyLive());
         View before = view;
         boolean phasePublished = before.phase() == startRule.phase()
                 && before.since() == clock.toNanoTime(startRule.since())

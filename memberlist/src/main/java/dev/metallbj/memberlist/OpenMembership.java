@@ -427,8 +427,12 @@ final class OpenMembership implements AutoCloseable {
         if (now >= membership.wakeAt()) {
             step(new Input.Tick());
         }
-        startRule.ask(now).forEach(peer -> exchanges.add(peer, true));
-        exchanges.run(streams.roomForExchanges(), this::begin, now);
+        for (Endpoint peer : startRule.ask(now)) {
+            exchanges.add(peer, true);
+        }
+        if (now >= exchanges.wakeAt()) {
+            exchanges.run(streams.roomForExchanges(), this::begin, now);
+        }
         if (now >= nextQueueCheck) {
             nextQueueCheck = now + settings.queueCheckInterval().toNanos();
             meter.queue(membership.queued(), membership.awarenessScore());

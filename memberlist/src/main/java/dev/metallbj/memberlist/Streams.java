@@ -393,6 +393,9 @@ final class Streams implements AutoCloseable {
     /** When {@link #expire} has something to do. */
     long nextDeadline() {
         long next = acceptAgainAt;
+        if (streams.isEmpty()) {
+            return next;
+        }
         for (Stream stream : streams) {
             next = Math.min(next, stream.deadline);
         }

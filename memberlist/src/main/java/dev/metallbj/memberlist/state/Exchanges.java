@@ -43,6 +43,11 @@ final class Exchanges {
     private long nextPortion = Long.MAX_VALUE;
     private int portion;
 
+    /** Whether the last round found all peers live, and the table has not changed since: then there are no rounds to wake up for. */
+    private boolean allLive;
+
+    private long revisionOfRound;
+
     Exchanges(
             NodeTable nodes,
             OwnEntry self,
@@ -65,6 +70,7 @@ final class Exchanges {
     /** Those new on the list are tried at once. */
     void peersAre(Map<String, InetAddress> addresses, long now) {
         peers = addresses;
+        allLive = false;
         nextPeers = now;
     }
 
@@ -73,8 +79,16 @@ final class Exchanges {
         nextPeriodic = Math.min(nextPeriodic, now);
     }
 
+    /** After each step: rounds go on, in their rhythm, when a peer may be missing. */
+    void follow(long now) {
+        if (allLive && nodes.revision() != revisionOfRound) {
+            allLive = false;
+            nextPeers = Math.max(nextPeers, now + Math.floorMod(nextPeers - now, PEER_RETRY));
+        }
+    }
+
     long wakeAt() {
-        return peers.isEmpty() ? nextPeriodic : Math.min(nextPeriodic, Math.min(nextPeers, nextPortion));
+        return peers.isEmpty() || allLive ? nextPeriodic : Math.min(nextPeriodic, Math.min(nextPeers, nextPortion));
     }
 
     void run(long now) {
@@ -90,7 +104,7 @@ final class Exchanges {
             (partner.isEmpty() ? nodes.chooseStranger(Node::isAlive) : partner)
                     .forEach(node -> outbox.add(new Output.Exchange(node.endpoint(), false)));
         }
-        if (now >= nextPeers) {
+        if (!allLive && now >= nextPeers) {
             nextPeers = now + PEER_RETRY;
             startRound(now);
         }
@@ -106,6 +120,8 @@ final class Exchanges {
                 untried.add(name);
             }
         }
+        allLive = untried.isEmpty();
+        revisionOfRound = nodes.revision();
         portion = Math.max(PORTION, Math.ceilDiv(untried.size(), PORTIONS));
         nextPortion = untried.isEmpty() ? Long.MAX_VALUE : now;
     }

@@ -129,6 +129,7 @@ public final class Membership {
             case Input.Leave() -> rules.leave(now);
         }
         watch.run(now);
+        exchanges.follow(now);
         if (outbox.takeUrgency()) {
             gossip.soon(now);
         }

@@ -217,8 +217,20 @@ final class NodeTable {
 
     /** @param before those that went earlier are forgotten */
     void forgetGone(long before) {
+        if (!hasGone()) {
+            return;
+        }
         forgetGone(members, before);
         forgetGone(strangers, before);
+    }
+
+    private boolean hasGone() {
+        for (Node node : nodes.values()) {
+            if (node.isGone()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void forgetGone(Circle circle, long before) {

@@ -62,6 +62,9 @@ final class Relays {
 
     long wakeAt() {
         long at = Long.MAX_VALUE;
+        if (pending.isEmpty()) {
+            return at;
+        }
         for (Pending relay : pending.values()) {
             at = Math.min(at, relay.until);
         }
@@ -69,6 +72,9 @@ final class Relays {
     }
 
     void run(long now) {
+        if (pending.isEmpty()) {
+            return;
+        }
         for (Map.Entry<Long, Pending> entry : new ArrayList<>(pending.entrySet())) {
             Pending relay = entry.getValue();
             if (now >= relay.until) {

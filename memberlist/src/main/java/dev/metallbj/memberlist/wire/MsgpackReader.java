@@ -119,6 +119,11 @@ final class MsgpackReader {
     /** Text that identifies something: anything but UTF-8 is refused. */
     String name() throws Malformed {
         int start = skipBytes();
+        String lenient = new String(buffer, start, position - start, StandardCharsets.UTF_8);
+        // A decoder costs as much as the rest of a ping.
+        if (lenient.indexOf('\uFFFD') < 0) {
+            return lenient;
+        }
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -15,6 +15,7 @@ import dev.metallbj.memberlist.wire.Versions;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,18 @@ final class MembershipTest {
         receive(PEER, request);
         assertEquals(List.of(), sentTo(PEER, runFor(Duration.ofMillis(35))));
         assertEquals(List.of(new Message.Nack(51)), sentTo(PEER, runFor(Duration.ofMillis(10))));
+    }
+
+    @Test
+    void aListedPeerIsDialledOnlyWhileItIsMissing() {
+        join("peer", PEER, Bytes.EMPTY);
+        me.step(now, new Input.Peers(Map.of("peer", PEER.address())));
+        Output dial = new Output.Exchange(PEER, true);
+        assertFalse(runFor(Duration.ofMillis(1_700)).contains(dial));
+
+        receive(OTHER, new Message.Dead(1, "peer", "peer"));
+        assertTrue(me.wakeAt() >= now, "rounds that were left out are not overdue");
+        assertEquals(2, Collections.frequency(runFor(Duration.ofSeconds(1)), dial));
     }
 
     @Test
