@@ -15,7 +15,9 @@ import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.probe.UdpReport;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,6 +189,28 @@ class GossipFailoverTest {
                 List.of(owner.name()),
                 since(begin).owners().stream().map(Tenure::owner).toList());
         assertEquals(0, since(begin).lost(), () -> since(begin).toString());
+    }
+
+    @Test
+    @Order(6)
+    void afterAShortStopASpeakerAnswersWithoutWaitingForItsHeartbeat() {
+        Program speaker = product.speaker(owner);
+        long[] unanswered = new long[5];
+        for (int i = 0; i < unanswered.length; i++) {
+            speaker.pause();
+            try {
+                Await.pause(Duration.ofMillis(280));
+            } finally {
+                speaker.resume();
+            }
+            try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
+                Await.pause(Duration.ofSeconds(1));
+                unanswered[i] = arp.report().unanswered();
+            }
+        }
+        Arrays.sort(unanswered);
+        // The median, as the machine may stand still too; 50 requests are a quarter of a second.
+        assertTrue(unanswered[2] < 50, Arrays.toString(unanswered));
     }
 
     private void awaitEvent(String event, int before) {

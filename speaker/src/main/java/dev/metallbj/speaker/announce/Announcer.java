@@ -42,9 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class Announcer {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
 
-    /** A turn is taken at least this often. That this process was not stopped meanwhile is known from gossip, which runs all the time. */
-    private static final long HEARTBEAT = Duration.ofSeconds(1).toNanos();
-
     private static final long AT_REST_LINE = Duration.ofMinutes(10).toNanos();
 
     /** Lines and Events written in one turn: packets to send must not wait for them. */
@@ -65,6 +62,7 @@ public final class Announcer {
     private final Homecoming homecoming;
     private final HomeReaders homeReaders = new HomeReaders();
     private final Stages stages;
+    private final Heartbeat heartbeat;
     private final CaptureFilter filter;
     private final Publisher publisher;
     private final ServiceQueue due = new ServiceQueue();
@@ -130,6 +128,7 @@ public final class Announcer {
                 now);
         this.filter = new CaptureFilter(around.cluster(), around.open(), stages.table());
         this.publisher = new Publisher(around, stages, filter, published);
+        this.heartbeat = new Heartbeat(now);
         this.nextAtRest = now + AT_REST_LINE;
     }
 
@@ -142,9 +141,10 @@ public final class Announcer {
      * One turn.
      *
      * @param now monotonic nanoseconds, never less than in the turn before
-     * @return when the next turn is due although nobody changes anything; not later than {@link #HEARTBEAT} from now
+     * @return when the next turn is due although nobody changes anything; not later than the next {@link Heartbeat}
      */
     public long turn(long now) {
+        heartbeat.turned(now, around.inbox().hasNews());
         around.inbox().read();
         Group group = fence.turn(now);
         carrier.turn(group, now);
@@ -405,7 +405,7 @@ public final class Announcer {
         if (decides || !log.isFlushed() && !stages.sender().hasFirstRounds()) {
             return now;
         }
-        long next = now + HEARTBEAT;
+        long next = heartbeat.nextDue();
         next = Math.min(next, Math.min(seen.retryAt(), stages.sender().nextDue()));
         next = Math.min(next, Math.min(stages.listener().nextDue(now), speakers.askAgain()));
         next = Math.min(

@@ -27,6 +27,7 @@ public class Stops {
     private volatile long lastRun;
     private volatile long lastFrame;
     private volatile long endedAt;
+    private volatile long lastLength;
 
     /** @param now there was no stop before */
     public Stops(long now) {
@@ -40,14 +41,26 @@ public class Stops {
         longest = nanos;
     }
 
-    /** A loop of this process runs, now. To be said often, in the middle of long work too: what lies between two of these may have been a stop. */
-    public synchronized void running(long now) {
-        if (isStopped(now)) {
+    /**
+     * A loop of this process runs, now. To be said often, in the middle of long work too: what lies between two of these may have been a stop.
+     *
+     * @return whether a stop has ended with this call
+     */
+    public synchronized boolean running(long now) {
+        boolean wasStopped = isStopped(now);
+        if (wasStopped) {
+            lastLength = now - lastRun;
             endedAt = now; // first: whoever finds the loop running again must find the stop too
         }
         if (now - lastRun > 0) {
             lastRun = now;
         }
+        return wasStopped;
+    }
+
+    /** How long no loop ran in the stop that ended last. */
+    public long lastLength() {
+        return lastLength;
     }
 
     /**

@@ -254,7 +254,10 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void turned() {
             long now = System.nanoTime();
-            stops.running(now);
+            if (stops.running(now)) {
+                // Nothing is answered until the announcer has looked.
+                ports.onChange().run();
+            }
             log.flush(now);
             ports.turned().run();
         }

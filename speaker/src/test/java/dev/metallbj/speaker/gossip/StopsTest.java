@@ -28,8 +28,9 @@ class StopsTest {
         stops.running(100);
         assertFalse(stops.anySince(50, 340));
         assertTrue(stops.anySince(50, 341), "it may still be stopped");
-        stops.running(5_000);
-        stops.running(5_100);
+        assertTrue(stops.running(5_000));
+        assertFalse(stops.running(5_100));
+        assertEquals(4_900, stops.lastLength());
         assertTrue(stops.anySince(4_999, 5_100));
         assertFalse(stops.anySince(5_000, 5_100));
     }

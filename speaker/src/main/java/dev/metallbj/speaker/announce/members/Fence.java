@@ -40,13 +40,14 @@ public final class Fence {
      */
     public boolean isOpen(long now) {
         Stops stops = gossip.stops();
+        stops.running(now);
         if (stops.anySince(lastSeenRunning, now)) {
             closed = true;
             closedSince = now;
-            lastStop = now - lastSeenRunning;
+            lastStop = stops.lastLength();
             gossip.confirm(now);
         }
-        stops.running(now);
+
         lastSeenRunning = now;
         return !closed;
     }
