@@ -37,6 +37,7 @@
     <jackson.version>2.21.9</jackson.version>
     <!-- The newest CRD generator that is published whole; used at build and test time only. -->
     <fabric8.generator.version>7.6.1</fabric8.generator.version>
+    <unused.models.scope>test</unused.models.scope>
     <josdk.version>5.2.3</josdk.version>
     <pcap4j.version>1.8.2</pcap4j.version>
     <jna.version>5.19.1</jna.version>
@@ -174,6 +175,55 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers-k3s</artifactId>
         <version>${testcontainers.version}</version>
+      </dependency>
+      <!-- In the version that Micrometer brings of the other parts. -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>1.7.0</version>
+      </dependency>
+      <!-- The largest models that the programs do not use: the directory of each jar on the class path stays in the heap. -->
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-admissionregistration</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-apiextensions</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-flowcontrol</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-gatewayapi</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-networking</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-resource</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-storageclass</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>${unused.models.scope}</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>

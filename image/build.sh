@@ -8,6 +8,7 @@
 #           default: cluster where it can be
 #
 # With --reproducible it makes everything but the AOT caches twice, and says whether the two are equal.
+# With --programs it makes no image, and leaves the programs as they are in it in target/image/installed/programs, for the lab.
 #
 # Where there is no buildah, podman and docker build the same from what is left in target/image/context:
 #   docker build --build-arg BASE=debian:bookworm-slim -t NAME -f image/Containerfile target/image/context
@@ -78,9 +79,8 @@ make_context() { # make_context FOLDER
   else
     foreign_runtime "$processor" "$1/java"
   fi
-  # A rule about SHA-1 below the JDK's own authorities has them all read at each start. The programs trust the cluster's only.
-  sed -i 's/SHA1 jdkCA & usage TLSServer, //' "$1/java/conf/security/java.security"
-  ! grep -q '^[^#]*jdkCA' "$1/java/conf/security/java.security" || { say "the JDK's authorities would be read at each start"; exit 1; }
+  # The JDK reads cacerts at the first handshake, whoever is trusted. Under this name its authorities are read only where no other is named.
+  mv "$1/java/lib/security/cacerts" "$1/java/lib/security/jssecacerts"
   cp target/dist/controller/lib/*.jar "$libraries"
   cp target/dist/speaker/lib/*.jar "$libraries" # the same versions, from the same parent
   mv "$libraries"/metallb-*.jar "$own/lib"
@@ -105,7 +105,9 @@ install_programs() { # install_programs FOLDER
   cp -al "$context/java" "$1/opt/metallb/java"
   cp -al "$context/libraries" "$1/opt/metallb/lib"
   cp -al "$context/programs/." "$1"
-  mkdir "$1/opt/metallb/aot"
+  mkdir "$1/opt/metallb/aot" "$1/programs"
+  ln -s ../opt/metallb "$1/programs/controller"
+  ln -s ../opt/metallb "$1/programs/speaker"
   [ "$processor" = "$own" ] || emulate_java "$processor" "$1/opt/metallb" "$work/base.tar"
 }
 
@@ -116,9 +118,6 @@ train() { # train FOLDER: makes aot/{controller,speaker}.aot below FOLDER/opt/me
   case $training in
     cluster)
       lab/apiserver/build.sh >/dev/null
-      mkdir -p "$1/programs"
-      ln -sfn ../opt/metallb "$1/programs/controller"
-      ln -sfn ../opt/metallb "$1/programs/speaker"
       "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Dmetallb.dist="$1/programs" \
         -cp "lab/target/metallb-lab-$version.jar:lab/target/lab/lib/*" dev.metallbj.lab.training.Training >&2
       ;;
@@ -214,6 +213,12 @@ if [ "$processor" != "$own" ]; then
   [ -e "$work/base.tar" ] || image/base.sh "$work/base.tar" "$processor" >/dev/null
 fi
 add_caches
+if [ "${1:-}" = --programs ]; then
+  rm -rf "$work/installed"
+  install_programs "$work/installed"
+  cp -al "$context/aot/." "$work/installed/opt/metallb/aot"
+  exit
+fi
 command -v buildah >/dev/null || { say "no buildah; with podman or docker see the head of image/build.sh: target/image/context is ready"; exit 2; }
 trap remove_store EXIT
 remove_store

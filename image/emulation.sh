@@ -26,7 +26,7 @@ emulate_java() { # emulate_java PROCESSOR HOME BASE.tar
   printf '#!/bin/sh\nexec qemu-%s-static -L %s %s "$@"\n' "$(machine "$1")" "$root" "$java.$1" >"$java"
   chmod 755 "$java"
   # The start scripts tell the processor by their shell, which is not emulated. sed makes a new file: the old one is the image's too.
-  sed -i '$a stack_shadow() { :; }' "$2/bin/thread-stack"
+  sed -i '$a processor_flags() { :; }' "$2/bin/processor-flags"
 }
 
 # As the Containerfile does it, layer by layer, but without running anything in the image: its base has libpcap.

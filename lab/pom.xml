@@ -13,6 +13,7 @@
   <description>A cluster on one machine: API server, nodes as network namespaces, faults, probes.</description>
 
   <properties>
+    <unused.models.scope>compile</unused.models.scope>
     <dist.dir>${project.build.directory}/lab</dist.dir>
     <!-- A training run costs 35 CPU-seconds, and a program that starts with its AOT cache spares one: worth it for all tests, not for a few. -->
     <training.skip>true</training.skip>

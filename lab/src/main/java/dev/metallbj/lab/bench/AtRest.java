@@ -52,6 +52,7 @@ final class AtRest implements Measurement {
         // Pages count for the first who reads them, as on a node where the image is new.
         Commands.run(
                 "find",
+                "-L",
                 ProjectFiles.dist().toString(),
                 "-type",
                 "f",

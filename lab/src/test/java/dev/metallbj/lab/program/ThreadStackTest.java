@@ -35,13 +35,16 @@ class ThreadStackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ld-linux-x86-64.so.2, -XX:StackShadowPages=10", "ld-linux-aarch64.so.1, ''"})
-    void onlyOneProcessorMayTouchLessBelowAStack(String loader, String flag) throws IOException {
+    @CsvSource({
+        "ld-linux-x86-64.so.2, -XX:StackShadowPages=10 -XX:+UnlockExperimentalVMOptions -XX:CodeCacheSegmentSize=32",
+        "ld-linux-aarch64.so.1, ''"
+    })
+    void onlyOneProcessorGetsFlagsOfItsOwn(String loader, String flag) throws IOException {
         Path mappings = Files.writeString(folder.resolve("maps"), """
                         aaaad0000000-aaaad0010000 r-xp 00000000 fe:00 4242      /usr/bin/dash
                         ffff80000000-ffff80020000 r-xp 00000000 fe:00 4243      /usr/lib/%s
                         """.formatted(loader));
-        assertEquals(flag, call("stack_shadow", mappings));
+        assertEquals(flag, call("processor_flags", mappings));
     }
 
     private static String stackBy(Path mappings) {
@@ -49,8 +52,8 @@ class ThreadStackTest {
     }
 
     private static String call(String function, Path mappings) {
-        String script =
-                ProjectFiles.get("runtime/src/main/dist/bin/thread-stack").toString();
+        String script = ProjectFiles.get("runtime/src/main/dist/bin/" + function.replace('_', '-'))
+                .toString();
         return Commands.run("sh", "-eu", "-c", ". \"$1\"; $3 \"$2\"", "sh", script, mappings.toString(), function)
                 .strip();
     }

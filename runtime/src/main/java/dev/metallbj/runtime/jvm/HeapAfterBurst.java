@@ -21,7 +21,7 @@ public final class HeapAfterBurst {
 
     /** Of this JVM. */
     public HeapAfterBurst() {
-        this(HeapAfterBurst::collectionsUntilNow, System::gc);
+        this(countOf(ManagementFactory.getGarbageCollectorMXBeans()), System::gc);
     }
 
     /**
@@ -33,11 +33,14 @@ public final class HeapAfterBurst {
         this.fullCollection = fullCollection;
     }
 
-    private static long collectionsUntilNow() {
-        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        return collectors.stream()
-                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
-                .sum();
+    private static LongSupplier countOf(List<GarbageCollectorMXBean> collectors) {
+        return () -> {
+            long count = 0;
+            for (GarbageCollectorMXBean collector : collectors) {
+                count += collector.getCollectionCount();
+            }
+            return count;
+        };
     }
 
     /** Looks whether a burst has ended: called every few seconds, none of which may have seen a collection. */
