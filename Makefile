@@ -85,6 +85,7 @@ chart: dist ## regenerate the chart's README and CRDs, and deploy/ (plain manife
 	@$(LAB_JAVA) dev.metallbj.lab.chart.ChartFiles
 
 bench: dist apiserver routers ## measure the figures of docs/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
+	@lab/setup/packages.sh image
 	@image/build.sh --programs
 	@$(LAB_JAVA) -Dmetallb.dist='$(CURDIR)/target/image/installed/programs' dev.metallbj.lab.bench.Bench $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)
 

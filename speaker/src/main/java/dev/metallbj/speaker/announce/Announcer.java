@@ -144,7 +144,9 @@ public final class Announcer {
      * @return when the next turn is due although nobody changes anything; not later than the next {@link Heartbeat}
      */
     public long turn(long now) {
-        heartbeat.turned(now, around.inbox().hasNews());
+        if (around.inbox().hasNews()) {
+            heartbeat.changed(now);
+        }
         around.inbox().read();
         Group group = fence.turn(now);
         carrier.turn(group, now);
@@ -340,6 +342,7 @@ public final class Announcer {
     private void report(Decided decided) {
         long now = seen.now();
         if (decided.isAny()) {
+            heartbeat.changed(now);
             metrics.reconciled(around.nanoTime().getAsLong() - decided.begun());
         }
         if (!decided.changes().isEmpty()) {
@@ -405,7 +408,7 @@ public final class Announcer {
         if (decides || !log.isFlushed() && !stages.sender().hasFirstRounds()) {
             return now;
         }
-        long next = heartbeat.nextDue();
+        long next = heartbeat.nextDue(now);
         next = Math.min(next, Math.min(seen.retryAt(), stages.sender().nextDue()));
         next = Math.min(next, Math.min(stages.listener().nextDue(now), speakers.askAgain()));
         next = Math.min(

@@ -12,23 +12,18 @@ final class Heartbeat {
     private static final long AT_REST = Duration.ofSeconds(5).toNanos();
     private static final long UNTIL_REST = Duration.ofSeconds(40).toNanos();
 
-    private long activeAt;
-    private long due;
+    private long changedAt;
 
     Heartbeat(long now) {
-        activeAt = now;
-        due = now;
+        changedAt = now;
     }
 
-    /** A turn begins. One that comes early was asked for by a timer. */
-    void turned(long now, boolean hasNews) {
-        if (hasNews || now - due < 0) {
-            activeAt = now;
-        }
-        due = now + (now - activeAt < UNTIL_REST ? AFTER_CHANGE : AT_REST);
+    /** There was news, or something was decided. */
+    void changed(long now) {
+        changedAt = now;
     }
 
-    long nextDue() {
-        return due;
+    long nextDue(long now) {
+        return now + (now - changedAt < UNTIL_REST ? AFTER_CHANGE : AT_REST);
     }
 }

@@ -2,24 +2,27 @@ package dev.metallbj.speaker.announce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
 
-    private static final long SECOND = 1_000_000_000L;
+    private final AnnouncerBench bench = new AnnouncerBench();
 
-    @ParameterizedTest
-    @CsvSource({"45, false, 50", "45, true, 46", "42, false, 43"})
-    void isSlowAtRestUntilNewsOrATimerComes(long second, boolean hasNews, long next) {
-        Heartbeat heartbeat = new Heartbeat(0);
-        for (long now = 0; now <= 40 * SECOND; now += SECOND) {
-            assertEquals(now, heartbeat.nextDue());
-            heartbeat.turned(now, false);
-        }
-        assertEquals(45 * SECOND, heartbeat.nextDue());
+    @Test
+    void theAnnouncerSleepsLongerAtRestUntilThereIsNews() {
+        bench.cluster.service("web", "198.51.100.1");
+        bench.pass(Duration.ofSeconds(20));
+        assertEquals(Duration.ofSeconds(1), sleep());
 
-        heartbeat.turned(second * SECOND, hasNews);
-        assertEquals(next * SECOND, heartbeat.nextDue());
+        bench.pass(Duration.ofSeconds(50));
+        assertEquals(Duration.ofSeconds(5), sleep());
+
+        bench.inbox.wake();
+        assertEquals(Duration.ofSeconds(1), sleep());
+    }
+
+    private Duration sleep() {
+        return Duration.ofNanos(bench.turn() - bench.now);
     }
 }
