@@ -1,4 +1,4 @@
-# Each alert with what makes it fire, and with what must not. Run by PrometheusRulesTest on the rules that the chart renders.
+# Each alert with what makes it fire, and with what must not. Run by PrometheusRulesIT on the rules that the chart renders.
 rule_files: [rules.yaml]
 evaluation_interval: 30s
 tests:

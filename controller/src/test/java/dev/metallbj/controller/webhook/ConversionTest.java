@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The webhook that converts BGPPeers, on a real port. What the API server makes of it: {@code RotationTest} of the lab. */
+/** The webhook that converts BGPPeers, on a real port. What the API server makes of it: {@code RotationIT} of the lab. */
 class ConversionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

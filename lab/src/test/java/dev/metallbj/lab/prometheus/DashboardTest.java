@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard's form, and its way into the chart. What it shows: {@link PrometheusTest}. */
+/** The dashboard's form, and its way into the chart. What it shows: {@link PrometheusIT}. */
 class DashboardTest {
     @TempDir
     Path folder = Path.of("");

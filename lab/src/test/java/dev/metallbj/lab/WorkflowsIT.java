@@ -1,0 +1,34 @@
+package dev.metallbj.lab;
+
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.project.BuildScript;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+
+/** The workflows for GitHub Actions are what actionlint takes for right; {@code make lint-workflows} says the same. */
+class WorkflowsIT {
+    @Test
+    void actionlintHasNothingToSay() throws IOException {
+        List<String> command = new ArrayList<>(List.of(actionlint().toString(), "-shellcheck=", "-pyflakes="));
+        try (Stream<Path> files = Files.list(ProjectFiles.get(".github/workflows"))) {
+            files.map(Path::toString).sorted().forEach(command::add);
+        }
+        Commands.run(command.toArray(String[]::new));
+    }
+
+    private static Path actionlint() {
+        try {
+            return BuildScript.run("lab/actionlint/build.sh").resolve("actionlint");
+        } catch (IllegalStateException e) {
+            System.out.println("SKIPPED WorkflowsIT: " + e.getMessage());
+            return Assumptions.abort("no actionlint");
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.metallbj.lab.chart;
+
+import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * From MetalLB's manifests to this project and back, by the commands of docs/migration.md. Each test begins with MetalLB installed, and all have the same
+ * objects of users, which outlive all that is done here.
+ */
+class ChangeOverIT {
+    @TempDir
+    static Path folder = Path.of("");
+
+    @AutoClose
+    private static ChartCluster cluster;
+
+    private static DocumentedCommands commands;
+    private static UsersObjects objects;
+
+    @BeforeAll
+    static void installMetalLb() {
+        cluster = new ChartCluster(folder);
+        commands = new DocumentedCommands(cluster, folder);
+        String manifests = MetalLb.manifests(folder);
+        cluster.kubectl("apply", "-f", manifests);
+        // Its controller would check the pools, and does not run here.
+        cluster.kubectl("delete", "validatingwebhookconfigurations", "--all");
+        objects = UsersObjects.create(cluster);
+        cluster.kubectl("apply", "-f", manifests);
+        MetalLb.controllerStarts(cluster);
+    }
+
+    @AfterEach
+    void nothingIsLost() {
+        assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
+        cluster.kubectl("get", "deployment/controller", "daemonset/speaker", "-n", SYSTEM);
+        objects.assertKept();
+        MetalLb.controllerStarts(cluster);
+    }
+
+    /** At the first attempt something of another owner is in the way of one object; when it is gone, the same command does the rest. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void byHelm(int version) {
+        cluster.kubectl("create", "deployment", "metallb-controller", "--image=registry.example/other", "-n", SYSTEM);
+        AssertionError failed = assertThrows(AssertionError.class, () -> commands.run("manifests", version));
+        assertTrue(String.valueOf(failed.getMessage()).contains("field is immutable"), failed::getMessage);
+        cluster.kubectl("get", "deployment/controller", "daemonset/speaker", "-n", SYSTEM);
+
+        cluster.kubectl("delete", "deployment/metallb-controller", "-n", SYSTEM);
+        commands.run("manifests", version);
+        cluster.assertOurs();
+        objects.assertKept();
+        try (Controller controller = cluster.runController()) {
+            assertTrue(controller.leads());
+        }
+        commands.run("back to manifests", version);
+    }
+
+    @Test
+    void nodeByNode() {
+        cluster.server()
+                .manifests()
+                .applyText("{apiVersion: v1, kind: Node, metadata: {name: node-1}}", "default", Map.of());
+        commands.run("nodes", 4);
+        cluster.assertOurs();
+        commands.run("back to manifests", 4);
+    }
+
+    @Test
+    void withoutHelm() {
+        cluster.kubectl("apply", "-k", ProjectFiles.get("deploy").toString());
+        cluster.assertOurs();
+        cluster.kubectl("delete", "deployment/metallb-controller", "daemonset/metallb-speaker", "-n", SYSTEM);
+        cluster.kubectl("apply", "-f", folder.resolve("metallb-native.yaml").toString());
+    }
+}

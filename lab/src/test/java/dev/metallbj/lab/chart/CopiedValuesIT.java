@@ -1,0 +1,317 @@
+package dev.metallbj.lab.chart;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.lab.project.ProjectFiles;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Most people keep the whole {@code values.yaml} of the chart that they started with. Each of its keys means here what it meant there. */
+class CopiedValuesIT {
+    /** What is off in all copies, and then nowhere to be seen. */
+    static final String ALL_ON = """
+            prometheus:
+              scrapeAnnotations: true
+              serviceAccount: prometheus
+              namespace: monitoring
+              podMonitor: {enabled: true}
+              serviceMonitor: {enabled: true}
+              prometheusRule: {enabled: true}
+            networkpolicies: {enabled: true, defaultDeny: true}
+            grafana: {dashboard: {enabled: true}}
+            """;
+
+    private static final String PROBE = "(controller|speaker)\\.(\\w+Probe)";
+
+    /** Where in the {@link #view} the value of a key is found again. */
+    private static final Map<Pattern, String> MEANINGS = patterns(
+            PROBE + "\\.(\\w+(?:Threshold|Seconds))",
+            "/$1/container/$2/$3",
+            PROBE + "\\.port",
+            "/$1/ports/health",
+            PROBE + "\\.enabled",
+            "/$1/has/$2",
+            "(controller|speaker)\\.enabled",
+            "/$1/has/container",
+            "(controller|speaker)\\.logLevel",
+            "/$1/arguments/log-level",
+            "(controller|speaker)\\.serviceAccount\\.create",
+            "/has/ServiceAccount~1metallb-$1",
+            "controller\\.strategy\\.type",
+            "/controller/spec/strategy/type",
+            "controller\\.securityContext\\.(\\w+)",
+            "/controller/pod/securityContext/$1",
+            "controller\\.tlsMinVersion",
+            "/controller/arguments/tls-min-version",
+            "controller\\.webhookMode",
+            "/controller/arguments/webhook-mode",
+            "speaker\\.updateStrategy\\.type",
+            "/speaker/spec/updateStrategy/type",
+            "speaker\\.tolerateMaster",
+            "/speaker/has/tolerations",
+            "speaker\\.memberlist\\.enabled",
+            "/speaker/has/METALLB_ML_BIND_ADDR",
+            "speaker\\.memberlist\\.mlBindPort",
+            "/speaker/environment/METALLB_ML_BIND_PORT",
+            "speaker\\.memberlist\\.mlSecretKeyPath",
+            "/speaker/environment/METALLB_ML_SECRET_KEY_PATH",
+            "speaker\\.excludeInterfaces\\.enabled",
+            "/has/ConfigMap~1metallb-excludel2",
+            "speaker\\.ignoreExcludeLB",
+            "/speaker/has/ignore-exclude-lb",
+            "rbac\\.create",
+            "/has/ClusterRole~1metallb:speaker",
+            "crds\\.enabled",
+            "/has/CustomResourceDefinition~1ipaddresspools.metallb.io",
+            "crds\\.validationFailurePolicy",
+            "/objects/ValidatingWebhookConfiguration~1metallb-webhook-configuration/webhooks/0/failurePolicy",
+            "networkpolicies\\.apiPort",
+            "/on/objects/NetworkPolicy~1controller/spec/egress/0/ports/0/port",
+            "networkpolicies\\.enabled",
+            "/has/NetworkPolicy~1controller",
+            "networkpolicies\\.defaultDeny",
+            "/has/NetworkPolicy~1default-deny",
+            "prometheus\\.metricsPort",
+            "/speaker/arguments/port",
+            "prometheus\\.scrapeAnnotations",
+            "/speaker/has/annotations",
+            "prometheus\\.rbacPrometheus",
+            "/on/has/Role~1metallb-prometheus",
+            "prometheus\\.rbacPrometheus\\.enabled",
+            "/on/has/Role~1metallb-prometheus",
+            "prometheus\\.podMonitor\\.enabled",
+            "/has/PodMonitor~1metallb-speaker",
+            "prometheus\\.podMonitor\\.jobLabel",
+            "/on/objects/PodMonitor~1metallb-speaker/spec/jobLabel",
+            "prometheus\\.serviceMonitor\\.enabled",
+            "/has/ServiceMonitor~1metallb-speaker-monitor",
+            "prometheus\\.serviceMonitor\\.jobLabel",
+            "/on/objects/ServiceMonitor~1metallb-speaker-monitor/spec/jobLabel",
+            "prometheus\\.prometheusRule\\.enabled",
+            "/has/PrometheusRule~1metallb",
+            "prometheus\\.prometheusRule\\.(\\w+)\\.enabled",
+            "/on/alerts/$1/enabled",
+            "prometheus\\.prometheusRule\\.(\\w+)\\.labels\\.severity",
+            "/on/alerts/$1/severity",
+            "prometheus\\.prometheusRule\\.addressPoolUsage\\.thresholds",
+            "/on/alerts/usage");
+
+    /** What is said elsewhere in this class, and what means something only with HTTPS. */
+    private static final Pattern OTHERWISE =
+            Pattern.compile("(controller|speaker)\\.image\\.\\w+|prometheus\\.serviceMonitor\\.\\w+\\.tlsConfig\\..*");
+
+    @TempDir
+    static Path folder = Path.of("");
+
+    private static Helm helm;
+    private static Schema schema;
+    private static JsonNode ours;
+
+    @BeforeAll
+    static void read() throws Exception {
+        helm = Helm.without(folder);
+        schema = Schema.read(ProjectFiles.get("helm/metallb/values.schema.json"));
+        ours = new ObjectMapper()
+                .valueToTree(Serialization.unmarshal(
+                        Files.readString(ProjectFiles.get("helm/metallb/values.yaml")), Map.class));
+    }
+
+    static List<String> versions() {
+        return MetalLbDefaults.versions();
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void everyDefaultMeansWhatItMeant(String version) {
+        String copy = MetalLbDefaults.file(version);
+        Rendered rendered = Charts.render(helm, folder, copy);
+        ObjectNode view = view(rendered);
+        view.set("on", view(Charts.render(helm, folder, copy, "-f", Charts.file(folder, ALL_ON))));
+        Map<String, String> wrong = new TreeMap<>();
+        MetalLbDefaults.of(version).forEach((path, value) -> {
+            if (!isWithoutEffect(path) && !OTHERWISE.matcher(path).matches()) {
+                String found = isEmpty(value) ? emptyHere(path) : meaning(view, path);
+                String wanted = isEmpty(value) ? "" : text(value);
+                if (!wanted.equals(found)) {
+                    wrong.put(path, "want " + wanted + ", but " + found);
+                }
+            }
+        });
+        assertEquals(Map.of(), wrong);
+        for (String workload : List.of("Deployment/metallb-controller", "DaemonSet/metallb-speaker")) {
+            JsonNode container = rendered.container(workload);
+            assertEquals("localhost/metallb-java:0.1.0", container.path("image").asText());
+            assertEquals("IfNotPresent", container.path("imagePullPolicy").asText());
+            boolean https = version.startsWith("0.16");
+            assertEquals(https, container.path("args").toString().contains("\"--metrics-secure\""));
+            assertEquals(
+                    https ? "metricshttps" : "monitoring",
+                    container.at("/ports/0/name").asText());
+        }
+    }
+
+    @Test
+    void everyKeyIsKnown() {
+        List<String> unknown = MetalLbDefaults.paths().stream()
+                .filter(path -> !isWithoutEffect(path) && !isUsed(path))
+                .toList();
+        assertEquals(List.of(), unknown);
+    }
+
+    /** Of a copy of 0.16 only some lines are left: then nobody can tell, and the notes say how. */
+    @Test
+    void onlyAWholeCopyOf016MeansHttpsByItself() {
+        assertFalse(Charts.render(helm, folder, "prometheus: {metricsPort: 9120}")
+                .text()
+                .contains("metricshttps"));
+        String off = Charts.file(folder, "prometheus: {secureMetrics: false}");
+        Rendered plain = Charts.render(helm, folder, MetalLbDefaults.file("0.16.1"), "-f", off);
+        assertFalse(plain.text().contains("metricshttps"));
+        assertTrue(plain.text().contains("--port=9120"));
+    }
+
+    private static boolean isWithoutEffect(String path) {
+        return above(path).stream()
+                .map(schema.keys()::get)
+                .anyMatch(key ->
+                        key != null && (key.effect() == Schema.Effect.NONE || key.effect() == Schema.Effect.GONE));
+    }
+
+    /** It is known itself, or what is in it is free. */
+    private static boolean isUsed(String path) {
+        return above(path).stream()
+                .map(schema.keys()::get)
+                .anyMatch(key -> key != null && key.effect() == Schema.Effect.USED);
+    }
+
+    /** The path and those of the sections that it is in. */
+    private static List<String> above(String path) {
+        List<String> paths = new ArrayList<>(List.of(path));
+        for (int dot = path.lastIndexOf('.'); dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
+            paths.add(path.substring(0, dot));
+        }
+        return paths;
+    }
+
+    private static String text(JsonNode value) {
+        return value.isContainerNode() ? value.toString() : value.asText();
+    }
+
+    private static boolean isEmpty(JsonNode value) {
+        return value.isNull()
+                || value.isMissingNode()
+                || (value.isContainerNode() ? value.isEmpty() : value.asText().isEmpty());
+    }
+
+    /** What is empty there is to be empty here, too: nothing is added to it. */
+    private static String emptyHere(String path) {
+        JsonNode value = ours.at("/" + path.replace('.', '/'));
+        return isEmpty(value) ? "" : value.toString();
+    }
+
+    private static String meaning(JsonNode view, String path) {
+        for (Map.Entry<Pattern, String> meaning : MEANINGS.entrySet()) {
+            Matcher matcher = meaning.getKey().matcher(path);
+            if (matcher.matches()) {
+                JsonNode found = view.at(matcher.replaceFirst(meaning.getValue()));
+                return found.isMissingNode() ? "false" : text(found);
+            }
+        }
+        return "no test knows what it means";
+    }
+
+    /** The objects, and what is in them in a form in which a pointer finds it. Under "has" is all that is there, as true. */
+    private static ObjectNode view(Rendered rendered) {
+        ObjectNode view = new ObjectMapper().createObjectNode();
+        rendered.objects().forEach((name, object) -> {
+            view.withObject("/objects").set(name, object);
+            view.withObject("/has").put(name, true);
+        });
+        view.set("controller", workload(rendered.get("Deployment/metallb-controller")));
+        view.set("speaker", workload(rendered.get("DaemonSet/metallb-speaker")));
+        rendered.find("PrometheusRule/metallb").ifPresent(rules -> view.set("alerts", alerts(rules)));
+        return view;
+    }
+
+    private static ObjectNode workload(JsonNode workload) {
+        ObjectNode view = new ObjectMapper().createObjectNode();
+        JsonNode container = workload.at("/spec/template/spec/containers/0");
+        view.set("spec", workload.path("spec"));
+        view.set("pod", workload.at("/spec/template/spec"));
+        view.set("container", container);
+        ObjectNode has = view.withObject("/has").put("container", true);
+        container.fieldNames().forEachRemaining(name -> has.put(name, true));
+        workload.at("/spec/template/spec").fieldNames().forEachRemaining(name -> has.put(name, true));
+        workload.at("/spec/template/metadata").fieldNames().forEachRemaining(name -> has.put(name, true));
+        container.path("args").forEach(argument -> {
+            String[] parts = argument.asText().substring("--".length()).split("=", 2);
+            has.put(parts[0], true);
+            view.withObject("/arguments").put(parts[0], parts.length > 1 ? parts[1] : "");
+        });
+        container.path("env").forEach(variable -> {
+            has.put(variable.path("name").asText(), true);
+            view.withObject("/environment").set(variable.path("name").asText(), variable.path("value"));
+        });
+        container
+                .path("ports")
+                .forEach(port -> view.withObject("/ports").set(port.path("name").asText(), port.path("containerPort")));
+        return view;
+    }
+
+    /** The rules by the names of their values. */
+    private static ObjectNode alerts(JsonNode rules) {
+        Map<String, JsonNode> byName = new LinkedHashMap<>();
+        rules.at("/spec/groups/0/rules")
+                .forEach(rule -> byName.put(rule.path("alert").asText(), rule));
+        ObjectNode view = new ObjectMapper().createObjectNode();
+        Map.of(
+                        "staleConfig", "MetalLBStaleConfig",
+                        "configNotLoaded", "MetalLBConfigNotLoaded",
+                        "bgpSessionDown", "MetalLBBGPSessionDown",
+                        "addressPoolExhausted", "MetalLBAddressPoolExhausted",
+                        "addressPoolUsage", "MetalLBAddressPoolUsage75Percent")
+                .forEach((value, alert) -> {
+                    view.withObject("/" + value).put("enabled", byName.containsKey(alert));
+                    view.withObject("/" + value)
+                            .set("severity", requireNonNull(byName.get(alert)).at("/labels/severity"));
+                });
+        Pattern usage = Pattern.compile("MetalLBAddressPoolUsage(\\d+)Percent");
+        view.put(
+                "usage",
+                byName.entrySet().stream()
+                        .filter(rule -> usage.matcher(rule.getKey()).matches())
+                        .map(rule ->
+                                "{\"percent\":" + usage.matcher(rule.getKey()).replaceFirst("$1") + ",\"labels\":"
+                                        + rule.getValue().path("labels") + "}")
+                        .collect(Collectors.joining(",", "[", "]")));
+        return view;
+    }
+
+    private static Map<Pattern, String> patterns(String... pairs) {
+        Map<Pattern, String> patterns = new LinkedHashMap<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            patterns.put(Pattern.compile(pairs[i]), pairs[i + 1]);
+        }
+        return patterns;
+    }
+}

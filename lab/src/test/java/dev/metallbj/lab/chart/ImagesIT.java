@@ -1,0 +1,98 @@
+package dev.metallbj.lab.chart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which images the chart takes for this program, which for MetalLB's, and what it says about those. */
+class ImagesIT {
+    @TempDir
+    static Path folder = Path.of("");
+
+    private static Helm helm;
+
+    @BeforeAll
+    static void find() {
+        helm = Helm.without(folder);
+    }
+
+    /** The originals' defaults say nothing but "the program's own image". */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.15.3}}                 | localhost/metallb-java:0.1.0
+            speaker: {image: {repository: quay.io/metallb/speaker, tag: main}}                    | localhost/metallb-java:0.1.0
+            speaker: {image: {repository: "quay.io/metallb/speaker:v0.13.7"}}                     | localhost/metallb-java:0.1.0
+            speaker: {image: {tag: v0.14.9}}                                                      | localhost/metallb-java:0.1.0
+            {image: {repository: r.example/a, tag: 7}, speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.14.9}}} | r.example/a:7
+            {image: {repository: r.example/a}, speaker: {image: {tag: v0.14.9}}}                  | r.example/a:v0.14.9
+            """)
+    void theOriginalsDefaultIsThisProgramsOwn(String values, String image) {
+        assertEquals(image, speakerImage(values));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "metallb/speaker",
+                "docker.io/metallb/speaker",
+                "bitnami/metallb-speaker",
+                "docker.io/bitnamilegacy/metallb-speaker",
+                "registry.example:5000/mirror/metallb/speaker",
+                "registry.example/mirror/quay.io/metallb/speaker@sha256:0123456789abcdef",
+                "registry.example/packs/metallb/0.16.1/speaker",
+                "registry.example/mirrored-metallb-speaker",
+                "registry.example/mirror/metallb/speaker:v0.13.12"
+            })
+    void mirrorsAreRefused(String repository) {
+        String refusal = Charts.refusal(helm, folder, "speaker: {image: {repository: \"" + repository + "\"}}");
+        assertTrue(refusal.contains("speaker.image.repository: " + repository), refusal);
+    }
+
+    @Test
+    void oneMessageNamesEveryPlace() {
+        String refusal = Charts.refusal(helm, folder, """
+                image: {repository: quay.io/metallb/speaker}
+                controller: {image: {repository: registry.example/mirror/metallb/controller, tag: v0.14.9}}
+                speaker: {image: {repository: bitnami/metallb-speaker, tag: 0.14.9}}
+                """);
+        assertTrue(refusal.contains("  image.repository: quay.io/metallb/speaker\n"), refusal);
+        assertTrue(
+                refusal.contains(
+                        "  controller.image.repository: registry.example/mirror/metallb/controller   (and controller.image.tag: v0.14.9)\n"),
+                refusal);
+        assertTrue(
+                refusal.contains(
+                        "  speaker.image.repository: bitnami/metallb-speaker   (and speaker.image.tag: 0.14.9)\n"),
+                refusal);
+        assertTrue(refusal.contains("    repository: registry.example/you/metallb-java\n"), refusal);
+    }
+
+    /** This program under whatever name somebody gave to it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            speaker: {image: {repository: registry.example/you/metallb-java}}                   | registry.example/you/metallb-java:0.1.0
+            speaker: {image: {repository: registry.example/metallb/metallb-java/speaker}}       | registry.example/metallb/metallb-java/speaker:0.1.0
+            speaker: {image: {repository: registry.example/you/metallb}}                        | registry.example/you/metallb:0.1.0
+            speaker: {image: {repository: registry.example/you/metallb-speaker, tag: 0.1.0}}    | registry.example/you/metallb-speaker:0.1.0
+            image: {repository: registry.example/metallb/speaker}                               | registry.example/metallb/speaker:0.1.0
+            {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:0.1.0
+            image: {repository: "registry.example/you/metallb-java@sha256:0123"}                | registry.example/you/metallb-java@sha256:0123
+            """)
+    void noImageOfThisProgramIsRefused(String values, String image) {
+        assertEquals(image, speakerImage(values));
+    }
+
+    private static String speakerImage(String values) {
+        return Charts.render(helm, folder, values)
+                .container("DaemonSet/metallb-speaker")
+                .path("image")
+                .asText();
+    }
+}

@@ -1,0 +1,233 @@
+package dev.metallbj.lab.chart;
+
+import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
+import static dev.metallbj.lab.chart.ChartCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.linux.CommandException;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.project.ProjectFiles;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The chart of a release, whose image is made for some processors only: where the programs go, and what the other nodes are told. */
+class ProcessorsIT {
+    private static final String DEPLOYMENT = "Deployment/metallb-controller";
+    private static final String DAEMON_SET = "DaemonSet/metallb-speaker";
+    private static final String IMAGE = "registry.example/you/metallb-java:7";
+
+    /** Stands for the requirement in what is expected below. */
+    private static final String MADE = "{key: kubernetes.io/arch, operator: In, values: [amd64, arm64]}";
+
+    @TempDir
+    static Path folder = Path.of("");
+
+    @AutoClose
+    private static ChartCluster cluster;
+
+    private static String release = "";
+
+    @BeforeAll
+    static void makeRelease() {
+        cluster = new ChartCluster(folder);
+        release("PROCESSORS=amd64 arm64", IMAGE);
+        release = folder.resolve("metallb-0.1.0.tgz").toString();
+    }
+
+    @Test
+    void programsGoWhereThereIsAnImageForThem() {
+        Rendered rendered = render("");
+        for (String pod : List.of(DEPLOYMENT, DAEMON_SET)) {
+            assertEquals(terms("{matchExpressions: [MADE]}"), rendered.pod(pod).at("/spec/affinity"));
+        }
+        assertEquals(
+                terms("{matchExpressions: [MADE]}"),
+                rendered.get("Pod/metallb-test").at("/spec/affinity"));
+        assertEquals(Optional.of("amd64,arm64"), told(rendered));
+    }
+
+    /** One of a user's terms is enough for a node, so each has to ask for the processor. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {matchExpressions: [{key: a, operator: Exists}]}                       | {matchExpressions: [{key: a, operator: Exists}, MADE]}
+            {matchExpressions: [{key: a, operator: Exists}]}, {matchFields: [{key: metadata.name, operator: In, values: [nas]}]} | {matchExpressions: [{key: a, operator: Exists}, MADE]}, {matchFields: [{key: metadata.name, operator: In, values: [nas]}], matchExpressions: [MADE]}
+            {}, {matchExpressions: [], matchFields: []}                            | {}, {matchExpressions: [], matchFields: []}
+            ''                                                                     | {matchExpressions: [MADE]}
+            """)
+    void theUsersTermsAreNarrowed(String users, String expected) {
+        String values = "speaker: {affinity: " + affinity(users) + "}";
+        assertEquals(terms(expected), render(values).pod(DAEMON_SET).at("/spec/affinity"));
+    }
+
+    @Test
+    void whatElseTheUserWantsStays() {
+        String others =
+                "podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname}]}";
+        String preferred =
+                "preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {matchExpressions: [{key: a, operator: Exists}]}}]";
+        JsonNode affinity = render("controller: {affinity: {" + others + ", nodeAffinity: {" + preferred + "}}}")
+                .pod(DEPLOYMENT)
+                .at("/spec/affinity");
+        assertEquals(
+                yaml("{" + others + ", nodeAffinity: {" + preferred
+                        + ", requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: ["
+                        + MADE + "]}]}}}"),
+                affinity);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: {repository: registry.example/mine}              | false | false
+            image: {repository: registry.example/mine, tag: 7}      | false | false
+            image: {tag: 8}                                         | false | false
+            speaker: {image: {repository: registry.example/mine}}   | true  | false
+            controller: {image: {tag: 8}}                           | false | true
+            image: {repository: registry.example/you/metallb-java}  | true  | true
+            image: {tag: 7, pullPolicy: Always}                     | true  | true
+            speaker: {image: {repository: quay.io/metallb/speaker}} | true  | true
+            speaker: {nodeSelector: {a: b}}                         | true  | true
+            """)
+    void anImageOfTheUsersGoesEverywhere(String values, boolean controllerStays, boolean speakerStays) {
+        Rendered rendered = render(values);
+        assertEquals(controllerStays, rendered.pod(DEPLOYMENT).at("/spec").has("affinity"));
+        assertEquals(speakerStays, rendered.pod(DAEMON_SET).at("/spec").has("affinity"));
+        assertEquals(speakerStays, told(rendered).isPresent());
+    }
+
+    @Test
+    void withoutProcessorsItIsAsInTheSources() {
+        Path plain = folder.resolve("plain");
+        Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), plain.toString(), IMAGE);
+        Rendered rendered = render(plain.resolve("metallb-0.1.0.tgz").toString(), "");
+        assertEquals(
+                Charts.render(cluster.helm(), folder, "image: {repository: registry.example/you/metallb-java, tag: 7}")
+                        .text(),
+                rendered.text());
+        assertFalse(rendered.text().contains("kubernetes.io/arch"));
+    }
+
+    @Test
+    void anImageMayHaveADigestForItsTag() {
+        String image = "registry.example:5000/you/metallb-java@sha256:" + "0123456789abcdef".repeat(4);
+        Path pinned = folder.resolve("pinned");
+        Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), pinned.toString(), image);
+        Rendered rendered = render(pinned.resolve("metallb-0.1.0.tgz").toString(), "");
+        assertEquals(image, rendered.container(DAEMON_SET).path("image").asText());
+    }
+
+    @Test
+    void whatIsNoProcessorIsRefused() {
+        assertTrue(refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is no processor"));
+        assertTrue(refusal("PROCESSORS=amd64", "").contains("there is no IMAGE"));
+        String values = "speaker: {affinity: {nodeAffinity: everywhere}}";
+        String refusal = Charts.refusal(cluster.helm(), folder, values);
+        assertTrue(refusal.contains("at '/speaker/affinity/nodeAffinity'"), refusal);
+    }
+
+    @Test
+    void nodesAreToldWhyNoSpeakerComes() {
+        node("pc", "amd64");
+        node("board", "riscv64");
+        cluster.upgrade(release, "controller: {webhookMode: disabled}");
+        try (Controller controller = cluster.runController()) {
+            await(() -> "an event: " + events("board"), () -> events("board").size() == 1);
+            String event = events("board").getFirst();
+            assertTrue(event.startsWith("Warning NoImageForProcessor: "), event);
+            assertTrue(event.contains("made for amd64, arm64, and the node has the processor riscv64"), event);
+            assertTrue(cluster.kubectl("describe", "node", "board").contains("NoImageForProcessor"));
+
+            node("board", "s390x");
+            await(() -> "another: " + events("board"), () -> events("board").size() == 2);
+            assertEquals(List.of(), events("pc"));
+            assertTrue(controller.leads());
+        }
+        String account = "system:serviceaccount:" + SYSTEM + ":metallb-controller";
+        for (String verb : List.of("create", "patch")) {
+            assertEquals(
+                    "yes",
+                    cluster.kubectl("auth", "can-i", verb, "events", "-n", "default", "--as", account)
+                            .strip());
+        }
+    }
+
+    private static void node(String name, String processor) {
+        cluster.client()
+                .resource(new NodeBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withLabels(Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", processor))
+                        .endMetadata()
+                        .build())
+                .serverSideApply();
+    }
+
+    private static List<String> events(String node) {
+        return cluster.client().v1().events().inNamespace("default").list().getItems().stream()
+                .filter(event -> event.getInvolvedObject().getName().equals(node))
+                .map((Event event) -> event.getType() + " " + event.getReason() + ": " + event.getMessage())
+                .toList();
+    }
+
+    private static String release(String processors, String image) {
+        return Commands.run(
+                "env", processors, ProjectFiles.get("lab/helm/repository.sh").toString(), folder.toString(), image);
+    }
+
+    private static String refusal(String processors, String image) {
+        return String.valueOf(assertThrows(CommandException.class, () -> release(processors, image))
+                .getMessage());
+    }
+
+    private static Rendered render(String values) {
+        return render(release, values);
+    }
+
+    private static Rendered render(String chart, String values) {
+        return Rendered.of(
+                cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(folder, values)));
+    }
+
+    /** For which processors the controller is told that there are speakers. */
+    private static Optional<String> told(Rendered rendered) {
+        for (JsonNode variable : rendered.container(DEPLOYMENT).path("env")) {
+            if (variable.path("name").asText().equals("METALLB_PROCESSORS")) {
+                return Optional.of(variable.path("value").asText());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String affinity(String terms) {
+        return "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [" + terms + "]}}}";
+    }
+
+    private static JsonNode terms(String terms) {
+        return yaml(affinity(terms.replace("MADE", MADE)));
+    }
+
+    private static JsonNode yaml(String text) {
+        try {
+            return new ObjectMapper(new YAMLFactory()).readTree(text);
+        } catch (JsonProcessingException wrong) {
+            throw new IllegalArgumentException(text, wrong);
+        }
+    }
+}

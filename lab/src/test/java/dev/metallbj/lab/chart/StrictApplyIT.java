@@ -1,0 +1,209 @@
+package dev.metallbj.lab.chart;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.cluster.Kubectl;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What the chart renders and what its refusals show, with a real {@code kubectl apply} that takes no field which the API server does not know. */
+class StrictApplyIT {
+    private static final String KINDS =
+            StrictApplyIT.class.getResource("monitoring-kinds.yaml").getPath();
+
+    @TempDir
+    static Path folder = Path.of("");
+
+    @AutoClose
+    private static ChartCluster cluster;
+
+    private static Kubectl kubectl;
+
+    @BeforeAll
+    static void start() {
+        cluster = new ChartCluster(folder);
+        kubectl = new Kubectl(Binaries.kubectl().orElseThrow(), cluster.server().kubeconfig());
+        kubectl.run("apply", "--validate=strict", "-f", KINDS);
+        kubectl.run("wait", "--for=condition=Established", "-f", KINDS);
+        // The definitions; they are the same in all tests.
+        apply(cluster.helm().run("template", "metallb", Charts.CHART, "-n", ChartCluster.SYSTEM));
+    }
+
+    static List<String> versions() {
+        return MetalLbDefaults.versions();
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aWholeCopyOfTheOriginalsDefaultsIsApplied(String version) {
+        String copy = MetalLbDefaults.file(version);
+        apply(rendered(copy));
+        apply(rendered(copy, "-f", Charts.file(folder, CopiedValuesIT.ALL_ON)));
+    }
+
+    @Test
+    void everythingThatSpeaksHttpsIsApplied() {
+        String on = Charts.file(folder, CopiedValuesIT.ALL_ON);
+        apply(rendered("{controller: {replicas: 2}, prometheus: {secureMetrics: true}}", "-f", on));
+        apply(rendered("tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}", "-f", on));
+        assertTrue(cluster.client()
+                .secrets()
+                .inNamespace(ChartCluster.SYSTEM)
+                .withName("metallb-metrics-reader")
+                .require()
+                .getType()
+                .endsWith("service-account-token"));
+    }
+
+    @Test
+    void theInlineConfigurationComesBackAsObjects() {
+        Map<String, String> specs = appliedFrom(Charts.refusal(cluster.helm(), folder, """
+                configInline:
+                  peers:
+                  - {peer-address: 203.0.113.1, peer-asn: 4200000000, my-asn: 64501, password: hunter2, node-selectors: [{match-labels: {rack-no: a}}]}
+                  bfd-profiles: [{name: fast, minimum-ttl: 250}]
+                  bgp-communities: {quiet: "65535:65282"}
+                  address-pools:
+                  - {name: Front_Door, protocol: layer2, addresses: [192.0.2.0/28, 2001:db8::10-2001:db8::20], avoid-buggy-ips: true}
+                  - name: by-hand
+                    protocol: layer2
+                    auto-assign: false
+                    addresses:
+                    - 192.0.2.100-192.0.2.110
+                  - {name: routed, protocol: bgp, addresses: [198.51.100.0/24], bgp-advertisements: [{aggregation-length-v6: 64, localpref: 7}]}
+                """));
+        assertEquals(
+                Map.of(
+                        "IPAddressPool/front-door",
+                        "{addresses=[192.0.2.0/28, 2001:db8::10-2001:db8::20], autoAssign=true, avoidBuggyIPs=true}",
+                        "IPAddressPool/by-hand",
+                        "{addresses=[192.0.2.100-192.0.2.110], autoAssign=false, avoidBuggyIPs=false}",
+                        "IPAddressPool/routed",
+                        "{addresses=[198.51.100.0/24], autoAssign=true, avoidBuggyIPs=false}",
+                        "L2Advertisement/front-door",
+                        "{ipAddressPools=[front-door]}",
+                        "L2Advertisement/by-hand",
+                        "{ipAddressPools=[by-hand]}",
+                        "BGPAdvertisement/routed-1",
+                        "{aggregationLength=32, aggregationLengthV6=64, ipAddressPools=[routed], localPref=7}",
+                        "BGPPeer/peer-1",
+                        "{disableMP=false, dualStackAddressFamily=false, myASN=64501, nodeSelectors=[{matchLabels={rack-no=a}}],"
+                                + " passwordSecret={name=peer-1}, peerASN=4200000000, peerAddress=203.0.113.1, peerPort=179}",
+                        "BFDProfile/fast",
+                        "{minimumTtl=250}",
+                        "Community/communities",
+                        "{communities=[{name=quiet, value=65535:65282}]}"),
+                specs);
+    }
+
+    /** As it was in MetalLB's ConfigMap, and as it is found there. */
+    @Test
+    void theTextOfTheOldConfigMapIsReadToo() {
+        String text = """
+                address-pools:
+                - name: default
+                  protocol: layer2
+                  addresses:
+                  - 192.0.2.200/29
+                """;
+        Map<String, String> wanted = Map.of(
+                "IPAddressPool/default",
+                "{addresses=[192.0.2.200/29], autoAssign=true, avoidBuggyIPs=false}",
+                "L2Advertisement/default",
+                "{ipAddressPools=[default]}");
+        assertEquals(wanted, appliedFrom(Charts.refusal(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
+
+        String file = Charts.file(folder, text);
+        kubectl.run("create", "configmap", "old", "-n", ChartCluster.SYSTEM, "--from-file=config=" + file);
+        String manifest =
+                Charts.file(folder, kubectl.run("get", "configmap", "old", "-n", ChartCluster.SYSTEM, "-o", "yaml"));
+        assertEquals(
+                wanted,
+                appliedFrom(cluster.helm()
+                        .ask(
+                                "template",
+                                "metallb",
+                                Charts.CHART,
+                                "-n",
+                                ChartCluster.SYSTEM,
+                                "--set-file",
+                                "configInline=" + manifest)
+                        .errors()));
+        Helm.Answer answer = cluster.helm()
+                .ask("install", "metallb", Charts.CHART, "-n", ChartCluster.SYSTEM, "--set", "existingConfigMap=old");
+        assertFalse(answer.code() == 0);
+        assertEquals(wanted, appliedFrom(answer.errors()));
+    }
+
+    @Test
+    void theNotesSayWhatBecameOfACopy() {
+        String old = notes(MetalLbDefaults.file("0.15.3")
+                .replace("\"repository\":\"quay.io/metallb/speaker\",\"tag\":null", "\"tag\":\"v0.15.3\""));
+        assertTrue(
+                old.contains(
+                        "controller.image.repository quay.io/metallb/controller is MetalLB's own, as in the defaults of its chart."
+                                + " This program's image is used instead: localhost/metallb-java:0.1.0"),
+                old);
+        assertTrue(old.contains("speaker.image.tag v0.15.3 is MetalLB's own"), old);
+        assertFalse(old.contains("WARNING"), old);
+        assertTrue(notes(MetalLbDefaults.file("0.16.1")).contains("Metrics are served over HTTPS"));
+        String part = notes("prometheus: {metricsPort: 9120}");
+        assertTrue(part.contains("Metrics are plain HTTP on port 9120, where MetalLB 0.16 serves HTTPS."), part);
+    }
+
+    private static String notes(String values) {
+        return cluster.helm()
+                .run(
+                        "install",
+                        "metallb",
+                        Charts.CHART,
+                        "-n",
+                        ChartCluster.SYSTEM,
+                        "--dry-run=server",
+                        "--take-ownership",
+                        "-f",
+                        Charts.file(folder, values))
+                .replaceFirst("(?s).*\nNOTES:\n", "");
+    }
+
+    private static String rendered(String values, String... arguments) {
+        // What is there of the release is nobody's: the definitions would only take time.
+        return Charts.render(cluster.helm(), folder, values, arguments)
+                .text()
+                .replaceAll("(?s)\n---\n# Source: metallb/templates/crds.yaml.*?(?=\n---\n)", "");
+    }
+
+    /** The specs of the objects that a refusal shows, after they were applied as it says. */
+    private static Map<String, String> appliedFrom(String refusal) {
+        UsersObjects.awaitKinds(cluster);
+        cluster.deletePools();
+        // Nobody answers it here.
+        kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");
+        kubectl.run("delete", "bgppeers,bgpadvertisements,bfdprofiles,communities", "--all", "-n", ChartCluster.SYSTEM);
+        apply(refusal.substring(refusal.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
+        Map<String, String> specs = new TreeMap<>();
+        var objects = cluster.objects(
+                "v1beta1", "IPAddressPool", "L2Advertisement", "BGPAdvertisement", "BFDProfile", "Community");
+        objects.putAll(cluster.objects("v1beta2", "BGPPeer"));
+        objects.forEach((name, object) ->
+                specs.put(name, String.valueOf(object.getAdditionalProperties().get("spec"))));
+        return specs;
+    }
+
+    private static void apply(String manifest) {
+        // A Pod cannot be changed; helm deletes it before it tests again.
+        kubectl.run("delete", "pod", "metallb-test", "-n", ChartCluster.SYSTEM, "--ignore-not-found");
+        kubectl.run("apply", "--validate=strict", "-n", ChartCluster.SYSTEM, "-f", Charts.file(folder, manifest));
+    }
+}

@@ -1,0 +1,198 @@
+package dev.metallbj.lab.chart;
+
+import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.linux.CommandException;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * This chart over MetalLB's, and back: Helm patches what has the same name, deletes what is not rendered any more, and would so delete custom resources
+ * with their definitions. Also over the chart that was released first, and back.
+ */
+class UpgradeFromMetalLbIT {
+    /** Had {@code conversion: {strategy: None}}, and no webhook for it. */
+    private static final String RELEASED = "65ebaca";
+
+    @TempDir
+    static Path folder = Path.of("");
+
+    @AutoClose
+    private static ChartCluster cluster;
+
+    private static DocumentedCommands commands;
+
+    @BeforeAll
+    static void start() {
+        cluster = new ChartCluster(folder);
+        commands = new DocumentedCommands(cluster, folder);
+    }
+
+    @AfterEach
+    void remove() {
+        cluster.empty();
+    }
+
+    /** {@code with}: the major versions of Helm, of the one that has installed MetalLB and of the one that upgrades. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.13.12, 3 3, bgpsessionstates configurationstates servicebgpstatuses servicel2statuses",
+        "0.14.5, 3 4, bgpsessionstates configurationstates servicebgpstatuses",
+        "0.15.2, 4 4, configurationstates",
+        "0.16.1, 3 3, ''",
+    })
+    void nothingIsLostAndNoAddressMoves(String version, String with, String unknown) {
+        int upgrading = with.charAt(2) - '0';
+        String original = MetalLb.chart(folder, version, unknown.isEmpty() ? List.of() : List.of(unknown.split(" ")));
+        cluster.helm(with.charAt(0) - '0').run("install", "metallb", original, "-n", SYSTEM);
+        UsersObjects objects = UsersObjects.create(cluster);
+        MetalLb.controllerStarts(cluster);
+
+        commands.run("chart", upgrading);
+        cluster.assertOurs();
+        assertEquals(
+                10,
+                cluster.client()
+                        .apiextensions()
+                        .v1()
+                        .customResourceDefinitions()
+                        .list()
+                        .getItems()
+                        .size());
+        // What only MetalLB has is gone.
+        assertNull(cluster.client()
+                .configMaps()
+                .inNamespace(SYSTEM)
+                .withName("metallb-frr-startup")
+                .get());
+        objects.assertKept();
+        if (upgrading == 4) {
+            // What it writes could be in the way of a server-side apply only.
+            cluster.controllerStarts();
+        }
+
+        commands.run("back to the chart", upgrading);
+        assertEquals(
+                "quay.io/metallb/controller:v" + version,
+                cluster.controllerContainer().getImage());
+
+        commands.run("chart", upgrading);
+        cluster.helm(upgrading).run("uninstall", "metallb", "-n", SYSTEM);
+        objects.assertKept();
+    }
+
+    /** As Argo CD does it: all that a chart renders, by {@code kubectl apply} as its own manager. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--server-side --force-conflicts", "--server-side=false"})
+    void asArgoCdAppliesItAndBack(String how) {
+        String original = rendered(MetalLb.chart(folder, "0.15.3", List.of("configurationstates")));
+        apply(original, how);
+        UsersObjects objects = UsersObjects.create(cluster);
+        MetalLb.controllerStarts(cluster);
+
+        apply(rendered(Charts.CHART), how);
+        cluster.assertOurs();
+        apply(original, how);
+        assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
+        objects.assertKept();
+    }
+
+    /** What the controller has written in the meantime is in nobody's way. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void fromTheChartThatWasReleasedFirstAndBack(int version) {
+        Helm helm = cluster.helm(version);
+        helm.run("install", "metallb", released(), "-n", SYSTEM);
+        UsersObjects objects = UsersObjects.create(cluster);
+        assertEquals("None", cluster.conversion());
+
+        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
+        cluster.assertOurs();
+        assertTrue(cluster.kubectl("get", "role", "metallb-speaker", "-n", SYSTEM, "-o", "yaml")
+                .contains("bgppeers"));
+        cluster.controllerStarts();
+        helm.run("rollback", "metallb", "-n", SYSTEM);
+        assertEquals("None", cluster.conversion());
+        objects.assertKept();
+    }
+
+    @Test
+    void webhooksCanBeSwitchedOffAfterwards() {
+        Helm helm = cluster.helm(4);
+        helm.run("install", "metallb", Charts.CHART, "-n", SYSTEM);
+        UsersObjects.awaitKinds(cluster);
+        cluster.controllerStarts();
+        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--set", "controller.webhookMode=disabled");
+        assertEquals("None", cluster.conversion());
+    }
+
+    @Test
+    void whatBelongsToFrrIsLeftAlone() {
+        String definition = "bgpsessionstates.frrk8s.metallb.io";
+        cluster.kubectl(
+                "create",
+                "-f",
+                ProjectFiles.get("crds/manifests/" + definition + ".yaml").toString());
+        cluster.kubectl("annotate", "crd", definition, "meta.helm.sh/release-name=frr-k8s");
+        cluster.kubectl("create", "configmap", "bgpextras", "-n", SYSTEM);
+
+        String notes = cluster.upgrade(Charts.CHART, "bgpPeers: [{name: router}]");
+
+        assertFalse(
+                cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(definition));
+        for (String words :
+                List.of("NOTES:\nBGP objects take effect", "bgpextras is ignored", "from the value bgpPeers")) {
+            assertTrue(notes.contains(words), notes);
+        }
+    }
+
+    private static String rendered(String chart) {
+        return Charts.file(folder, cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "--no-hooks"));
+    }
+
+    private static void apply(String file, String how) {
+        List<String> command =
+                new ArrayList<>(List.of("apply", "--field-manager=argocd-controller", "-n", SYSTEM, "-f", file));
+        command.addAll(List.of(how.split(" ")));
+        cluster.kubectl(command.toArray(String[]::new));
+    }
+
+    /** From the repository's history; a copy without it skips the test. */
+    private static String released() {
+        Path archive = folder.resolve("released.tar");
+        try {
+            String root = ProjectFiles.root().toString();
+            Commands.run("git", "-C", root, "archive", "-o", archive.toString(), RELEASED, "helm/metallb");
+        } catch (CommandException | UncheckedIOException absent) {
+            String reason = "SKIPPED the way back to the chart released first: no commit " + RELEASED + " here";
+            System.out.println(reason + ", " + absent.getMessage());
+            Assumptions.abort(reason);
+        }
+        try {
+            Path target = Files.createDirectories(folder.resolve("released"));
+            Commands.run("tar", "-xf", archive.toString(), "-C", target.toString());
+            return target.resolve("helm/metallb").toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.metallbj.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.cluster.product.Disturbance;
+import dev.metallbj.lab.cluster.product.Disturbances;
+import dev.metallbj.lab.cluster.product.Installation;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The chart on a cluster whose machines, Pods and Services have IPv6 addresses only. */
+@NeedsCluster
+class WithoutIpv4E2eIT {
+    private static final String POOL = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: six}
+            spec: {addresses: ["2001:db8:100::ab:0/112"]}
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata: {name: six}
+            """;
+
+    @Test
+    void itIsInstalledAndAnswersAndANodeThatDiesIsReplaced() {
+        try (Cluster cluster = Cluster.startWithoutV4(3, List.of(Installation.image()), step -> {})) {
+            Installation installation = new Installation(cluster);
+            installation.applyService();
+            installation.install();
+            cluster.apiServer().manifests().applyText(POOL, Installation.NAMESPACE, Map.of());
+            String ip = installation.awaitAddress();
+            assertEquals("2001:db8:100::ab:0", ip);
+            ClusterNode node = installation.awaitAnnouncer(ip);
+            installation.get(ip);
+            installation.test();
+
+            Disturbances disturbances = new Disturbances(cluster, installation, ip);
+            Disturbance seen = disturbances.roll(node);
+            System.out.println("speakers replaced: " + seen);
+            assertTrue(seen.lostNothing(), seen::toString);
+            disturbances.powerOff(node);
+            installation.get(ip);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.metallbj.lab.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.kubernetes.Informers;
+import dev.metallbj.runtime.kubernetes.Listings;
+import dev.metallbj.runtime.kubernetes.ObjectCache;
+import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * All connections to the API server die, and nobody is told: its node has lost power and another one serves, or a firewall has forgotten them. The client
+ * by itself would hear nothing for five to ten minutes.
+ */
+class DeadConnectionsIT {
+
+    private static final Duration START = Duration.ofSeconds(3);
+
+    /** Without news; more than the API server's own minute in earnest. */
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    private static ControllerCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = ControllerCluster.start();
+        cluster.namespace("shop");
+        cluster.pool("green", "192.0.2.0/28");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void aSilentWatchIsBegunAnewWhereItWas() throws IOException, InterruptedException {
+        try (HoldingRelay wire = new HoldingRelay(cluster.server().url());
+                KubernetesClient client = connect(wire);
+                Informers informers = new Informers(client)) {
+            AtomicInteger pages = new AtomicInteger();
+            AtomicInteger watches = new AtomicInteger();
+            Listings.of(client).subscribe("/api/v1/services", Listings.PAGE, new Listings.Listener() {
+                @Override
+                public void listing() {
+                    pages.incrementAndGet();
+                }
+
+                @Override
+                public void complete() {
+                    watches.incrementAndGet();
+                }
+            });
+            AtomicInteger comparisons = new AtomicInteger();
+            Listings.of(client).subscribe("/api/v1/services", 1, new Listings.Listener() {
+                @Override
+                public void listing() {
+                    comparisons.incrementAndGet();
+                }
+
+                @Override
+                public void complete() {}
+            });
+            ObjectCache<Service> services = informers.add(Selection.everywhere(Service.class), change -> {});
+            informers.start();
+            assertTrue(Await.until(ControllerCluster.LIMIT, informers::synced));
+
+            wire.die();
+            cluster.client().resource(plain("unseen")).create();
+
+            // The connection of the list lies idle, and the new watch takes it, in vain.
+            assertTrue(Await.until(
+                    SILENCE.multipliedBy(2).plus(ControllerCluster.LIMIT),
+                    () -> services.get("shop/unseen").isPresent()));
+            assertEquals(1, pages.get(), "listed once");
+            // It hears enough now, and is left alone.
+            int before = watches.get();
+            for (long end = System.nanoTime() + SILENCE.multipliedBy(2).toNanos(); System.nanoTime() < end; ) {
+                cluster.client()
+                        .services()
+                        .inNamespace("shop")
+                        .withName("unseen")
+                        .edit(DeadConnectionsIT::touched);
+                Thread.sleep(SILENCE.dividedBy(4));
+            }
+            assertEquals(before, watches.get());
+            assertEquals(1, comparisons.get(), "the store might have been replaced meanwhile");
+
+            // As a load balancer ends idle connections. On a busy machine it may take so long to come back that the
+            // store is asked.
+            int attempts = 0;
+            int asked;
+            do {
+                asked = comparisons.get();
+                String name = "later-" + attempts++;
+                wire.cut();
+                wire.mend();
+                cluster.client().resource(plain(name)).create();
+                assertTrue(Await.until(
+                        ControllerCluster.LIMIT,
+                        () -> services.get("shop/" + name).isPresent()));
+            } while (comparisons.get() > asked && attempts < 5);
+            assertEquals(asked, comparisons.get());
+            assertEquals(1, pages.get());
+        }
+    }
+
+    /** The requests about its Lease tell a controller sooner. */
+    @Test
+    void aControllerGoesOnWithinSeconds() throws IOException {
+        try (HoldingRelay wire = new HoldingRelay(cluster.server().url())) {
+            Controller controller = cluster.startControllerThrough(wire.url(), ControllerCluster.SHORT_LEASE);
+            ControllerCluster.awaitLeading(controller);
+            // What it reads at its start opens connections of its own; the Lease has to have one that dies.
+            Await.pause(START);
+
+            wire.die();
+            cluster.create("shop", "web");
+
+            cluster.awaitIps("shop", "web", "192.0.2.0");
+            assertTrue(controller.health().missing().isEmpty(), "ready all the time");
+            cluster.stopController();
+        }
+    }
+
+    private static KubernetesClient connect(HoldingRelay wire) throws IOException {
+        String kubeconfig = Files.readString(cluster.server().kubeconfig())
+                .replace(cluster.server().url(), wire.url());
+        return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", SILENCE);
+    }
+
+    private static io.fabric8.kubernetes.api.model.Service plain(String name) {
+        return new io.fabric8.kubernetes.api.model.ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .addNewPort()
+                .withPort(80)
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    private static io.fabric8.kubernetes.api.model.Service touched(io.fabric8.kubernetes.api.model.Service service) {
+        return new io.fabric8.kubernetes.api.model.ServiceBuilder(service)
+                .editMetadata()
+                .addToAnnotations("metallb.io/touched", Long.toString(System.nanoTime()))
+                .endMetadata()
+                .build();
+    }
+}

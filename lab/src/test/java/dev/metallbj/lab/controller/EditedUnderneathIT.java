@@ -1,0 +1,328 @@
+package dev.metallbj.lab.controller;
+
+import static dev.metallbj.lab.controller.ControllerCluster.annotated;
+import static dev.metallbj.lab.controller.ControllerCluster.await;
+import static dev.metallbj.lab.controller.ControllerCluster.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Services are edited, deleted and made anew by others while the controller runs, against a real API server: each ends where it would have been
+ * without that, nobody else loses an address, and no event tells of a failure that was none.
+ */
+class EditedUnderneathIT {
+
+    /** A Service made anew at once has its address again within this. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
+
+    private static final String ANNOTATION = "metallb.io/ip-allocated-from-pool";
+
+    @AutoClose
+    private static ControllerCluster cluster;
+
+    private static int number;
+    private String shop = "";
+
+    @BeforeAll
+    static void startCluster() {
+        cluster = ControllerCluster.start();
+        cluster.runController();
+    }
+
+    @BeforeEach
+    void makePools() {
+        shop = cluster.namespace("edited-" + ++number);
+        cluster.pool("green", "192.0.2.8/29", "2001:db8::8/125");
+        cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 16);
+    }
+
+    @AfterEach
+    void removeAll() {
+        cluster.client().services().inNamespace(shop).delete();
+        cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"green\"}", 0);
+    }
+
+    @Test
+    void aStatusWithTheAddressOfAnotherServiceIsTakenBack() {
+        cluster.create(shop, "a");
+        cluster.awaitIps(shop, "a", "192.0.2.8");
+        cluster.create(shop, "b");
+        cluster.awaitIps(shop, "b", "192.0.2.9");
+        String owner = version("a");
+
+        setStatus("b", ip("192.0.2.8"));
+
+        awaitOnlyOwners("a", "b");
+        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "a"));
+        assertEquals(owner, version("a"), "the owner was written to");
+    }
+
+    @Test
+    void aStatusThatCannotBeRightIsPutRight() {
+        cluster.create(shop, "web");
+        cluster.awaitIps(shop, "web", "192.0.2.8");
+        for (String ingress : List.of(
+                ip("203.0.113.77"),
+                "{}",
+                "{\"hostname\": \"lb.example.com\"}",
+                ip("192.0.2.8") + ", {\"hostname\": \"lb.example.com\"}",
+                ip("192.0.2.8") + "," + ip("192.0.2.9"),
+                ip("2001:db8::9"),
+                "{\"ip\": \"192.0.2.8\", \"ipMode\": \"Proxy\"}",
+                ip("192.0.2.8") + "," + ip("192.0.2.9") + "," + ip("2001:db8::9"),
+                ip("192.0.2.8") + "," + ip("192.0.2.8"))) {
+            setStatus("web", ingress);
+            await("put right after " + ingress + ", not " + status(), () -> isServed("web"));
+        }
+        assertRefused("{\"ip\": \"not an address\"}");
+        assertRefused("{\"ip\": \"192.0.2.300\"}");
+        assertRefused("{\"hostname\": \"-\"}");
+        assertTrue(isServed("web"));
+    }
+
+    @Test
+    void anAnnotationThatIsRemovedOrChangedComesBack() {
+        cluster.pool("blue", "198.51.100.8/30");
+        cluster.create(shop, "web", annotated("address-pool", "green"));
+        cluster.awaitIps(shop, "web", "192.0.2.8");
+        for (String value : List.of("null", "\"blue\"", "\"\"", "\"no-such-pool\"")) {
+            merge("web", "{\"metadata\": {\"annotations\": {\"" + ANNOTATION + "\": " + value + "}}}");
+            await(
+                    "the annotation is back after " + value,
+                    () -> cluster.poolOf(shop, "web").equals("green"));
+            assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
+        }
+        merge("web", "{\"metadata\": {\"annotations\": null}}");
+        await("the annotation is back", () -> cluster.poolOf(shop, "web").equals("green"));
+        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
+        cluster.deletePool("blue");
+    }
+
+    @Test
+    void aServiceMadeAnewAtOnceAsAnotherOneIsTakenForThatOne() {
+        List<UnaryOperator<ServiceBuilder>> shapes = List.of(
+                service -> service,
+                spec(s -> s.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)),
+                spec(s -> s.withLoadBalancerClass("other.example/lb")),
+                spec(s -> s.withIpFamilies("IPv6")),
+                spec(s -> s.withIpFamilyPolicy("RequireDualStack").withIpFamilies("IPv6", "IPv4")),
+                spec(s -> s.withType("ExternalName")
+                        .withExternalName("example.com")
+                        .withPorts()
+                        .withAllocateLoadBalancerNodePorts(null)),
+                annotated("loadBalancerIPs", "192.0.2.15"));
+        List<List<String>> ips = List.of(
+                List.of("192.0.2.8"),
+                List.of(),
+                List.of(),
+                List.of("2001:db8::8"),
+                List.of("192.0.2.8", "2001:db8::8"),
+                List.of(),
+                List.of("192.0.2.15"));
+        cluster.create(shop, "web");
+        // Each after each other one would be 42; a walk that meets every change of kind is enough.
+        for (int shape : List.of(1, 0, 2, 0, 3, 4, 5, 4, 0, 6, 3, 2, 4, 1, 6, 5, 0)) {
+            cluster.delete(shop, "web");
+            cluster.create(shop, "web", shapes.get(shape));
+            await(
+                    "shape " + shape + " has " + ips.get(shape),
+                    () -> cluster.ips(shop, "web").equals(ips.get(shape)));
+            await(
+                    "the annotation of shape " + shape,
+                    () -> cluster.poolOf(shop, "web").equals(ips.get(shape).isEmpty() ? "" : "green"));
+            long expected = ips.get(shape).size();
+            cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"green\"}", expected);
+        }
+    }
+
+    @Test
+    void aRequestedAddressMovesAtOnceToAServiceOfAnotherName() {
+        cluster.create(shop, "r0", annotated("loadBalancerIPs", "192.0.2.10"));
+        cluster.awaitIps(shop, "r0", "192.0.2.10");
+        List<Long> took = new ArrayList<>();
+        for (int round = 1; round <= 20; round++) {
+            String next = "r" + round;
+            cluster.delete(shop, "r" + (round - 1));
+            cluster.create(shop, next, annotated("loadBalancerIPs", "192.0.2.10"));
+            took.add(awaitAtOnce(next, "192.0.2.10"));
+            noFailureOf(next);
+        }
+        assertAtOnce(took);
+    }
+
+    @Test
+    void aSharedAddressMovesAtOnceToo() {
+        cluster.create(shop, "stays", shared(443));
+        cluster.create(shop, "s0", shared(80));
+        cluster.awaitIps(shop, "s0", "192.0.2.10");
+        List<Long> took = new ArrayList<>();
+        for (int round = 1; round <= 10; round++) {
+            String next = round % 2 == 0 ? "s0" : "s1";
+            cluster.delete(shop, round % 2 == 0 ? "s1" : "s0");
+            cluster.create(shop, next, shared(80));
+            took.add(awaitAtOnce(next, "192.0.2.10"));
+            noFailureOf(next);
+        }
+        assertAtOnce(took);
+        assertEquals(List.of("192.0.2.10"), cluster.ips(shop, "stays"));
+    }
+
+    @Test
+    void anAddressIsHeldUntilTheServiceIsGone() {
+        cluster.create(
+                shop,
+                "held",
+                service -> annotated("loadBalancerIPs", "192.0.2.10")
+                        .apply(service.editMetadata()
+                                .withFinalizers("example.com/held")
+                                .endMetadata()));
+        cluster.awaitIps(shop, "held", "192.0.2.10");
+        cluster.delete(shop, "held");
+        cluster.create(shop, "waits", annotated("loadBalancerIPs", "192.0.2.10"));
+        cluster.awaitEvent(shop, "waits", "AllocationFailed", "also in use by " + shop + "/held");
+        // It is still a Service of ours, and its status is still kept right.
+        setStatus("held");
+        cluster.awaitIps(shop, "held", "192.0.2.10");
+        assertEquals(List.of(), cluster.ips(shop, "waits"));
+
+        merge("held", "{\"metadata\": {\"finalizers\": null}}");
+
+        cluster.awaitIps(shop, "waits", "192.0.2.10");
+    }
+
+    @Test
+    void aNamespaceThatIsBeingDeletedStopsNothing() throws InterruptedException {
+        cluster.create(
+                shop,
+                "inside",
+                service -> service.editMetadata()
+                        .withFinalizers("example.com/held")
+                        .endMetadata());
+        cluster.awaitIps(shop, "inside", "192.0.2.8");
+        cluster.create(shop, "pending", annotated("loadBalancerIPs", "203.0.113.1"));
+        cluster.awaitEvent(shop, "pending", "AllocationFailed");
+        String other = cluster.namespace(shop + "-other");
+
+        cluster.client().namespaces().withName(shop).delete();
+        await(
+                "terminating",
+                () -> cluster.client()
+                                .namespaces()
+                                .withName(shop)
+                                .get()
+                                .getMetadata()
+                                .getDeletionTimestamp()
+                        != null);
+        setStatus("inside"); // No event can be written in there any more, but a status can.
+        cluster.create(other, "web");
+
+        cluster.awaitIps(shop, "inside", "192.0.2.8");
+        await("others are served", () -> cluster.ips(other, "web").size() == 1);
+        String version = version("inside") + version("pending");
+        Thread.sleep(500);
+        assertEquals(version, version("inside") + version("pending"), "written again and again");
+        cluster.awaitEvent(other, "web", "IPAllocated"); // The refused events of the other namespace hold up nobody.
+
+        merge("inside", "{\"metadata\": {\"finalizers\": null}}");
+        cluster.client().services().inNamespace(shop).delete();
+        cluster.client().services().inNamespace(other).delete();
+        cluster.finalizeNamespace(shop);
+        shop = cluster.namespace("edited-" + ++number);
+    }
+
+    private boolean isServed(String name) {
+        return status().equals("[192.0.2.8]")
+                && cluster.hasUsualIpMode(shop, name)
+                && cluster.poolOf(shop, name).equals("green");
+    }
+
+    /** With hostnames, which the addresses alone would not show. */
+    private String status() {
+        return cluster.get(shop, "web").getStatus().getLoadBalancer().getIngress().stream()
+                .map(entry -> entry.getIp() == null ? entry.getHostname() : entry.getIp())
+                .toList()
+                .toString();
+    }
+
+    private void awaitOnlyOwners(String one, String other) {
+        await("each has an address of its own", () -> {
+            List<String> first = cluster.ips(shop, one);
+            List<String> second = cluster.ips(shop, other);
+            return first.size() == 1 && second.size() == 1 && !first.equals(second);
+        });
+    }
+
+    /** Returns the milliseconds that it took. */
+    private long awaitAtOnce(String name, String... ips) {
+        long begin = System.nanoTime();
+        cluster.awaitIps(shop, name, ips);
+        return (System.nanoTime() - begin) / 1_000_000;
+    }
+
+    /** The worst on a machine that does other things says more about the machine. */
+    private static void assertAtOnce(List<Long> took) {
+        List<Long> sorted = took.stream().sorted().toList();
+        long median = sorted.get(sorted.size() / 2);
+        System.out.printf("made anew to address: median %d ms, worst %d ms%n", median, sorted.getLast());
+        assertTrue(median < AT_ONCE.toMillis(), "median " + median + " ms");
+    }
+
+    private void noFailureOf(String name) {
+        List<String> events = cluster.events(shop, name);
+        assertTrue(events.stream().noneMatch(event -> event.contains("AllocationFailed")), events::toString);
+    }
+
+    private static UnaryOperator<ServiceBuilder> shared(int port) {
+        return service -> annotated("allow-shared-ip", "key")
+                .apply(annotated("loadBalancerIPs", "192.0.2.10")
+                        .apply(spec(s -> s.editFirstPort().withPort(port).endPort())
+                                .apply(service)));
+    }
+
+    private void assertRefused(String ingress) {
+        assertThrows(KubernetesClientException.class, () -> setStatus("web", ingress), ingress);
+    }
+
+    private static String ip(String address) {
+        return "{\"ip\": \"" + address + "\"}";
+    }
+
+    private void setStatus(String name, String... ingress) {
+        String entries = ingress.length == 0 ? "null" : "[" + String.join(",", ingress) + "]";
+        cluster.client()
+                .services()
+                .inNamespace(shop)
+                .withName(name)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"status\": {\"loadBalancer\": {\"ingress\": " + entries + "}}}");
+    }
+
+    private void merge(String name, String patch) {
+        cluster.client()
+                .services()
+                .inNamespace(shop)
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
+    private String version(String name) {
+        return cluster.get(shop, name).getMetadata().getResourceVersion();
+    }
+}

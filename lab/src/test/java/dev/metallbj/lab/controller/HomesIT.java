@@ -1,0 +1,349 @@
+package dev.metallbj.lab.controller;
+
+import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
+import static dev.metallbj.lab.controller.ControllerCluster.annotated;
+import static dev.metallbj.lab.controller.ControllerCluster.await;
+import static dev.metallbj.lab.controller.ControllerCluster.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where the addresses of Services are at home, on a real API server. The test plays kubelets and speakers: Nodes, Pods and what speakers say. */
+class HomesIT {
+    private static final String HOME = "metallb.io/home";
+
+    /** Speakers are not listened to in the first 30 s of leading; and some time for a busy machine. */
+    private static final Duration HEARD = Duration.ofSeconds(50);
+
+    private static ControllerCluster cluster;
+    private static int number;
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private String shop = "";
+
+    @BeforeAll
+    static void startCluster() {
+        cluster = ControllerCluster.start();
+        for (String node : List.of("a", "b", "c", "cordoned", "excluded")) {
+            node(node);
+            speaker(node);
+        }
+        node("silent");
+        cluster.pool("green", "192.0.2.0/24", "2001:db8::/120");
+        cluster.server().manifests().applyText("""
+                apiVersion: metallb.io/v1beta1
+                kind: L2Advertisement
+                metadata: {name: all}
+                """, SYSTEM, Map.of());
+        cluster.runController();
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void makeNamespace() {
+        shop = cluster.namespace("homes-" + ++number);
+    }
+
+    @AfterEach
+    void removeAll() {
+        cluster.client().services().inNamespace(shop).delete();
+        cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"green\"}", 0);
+    }
+
+    @Test
+    void aHomeComesWithTheAddressAndGoesWithIt() {
+        List<String> names = create(6);
+        assertEquals(Map.of("a", 2, "b", 2, "c", 2), share(names));
+        Service web = cluster.get(shop, names.getFirst());
+        assertTrue(web.getMetadata().getAnnotations().containsKey("metallb.io/address-history"));
+        assertEquals(2, writers(web), "its user and the controller, once each");
+
+        cluster.becomeClusterIp(shop, names.getFirst());
+        await("no home", () -> home(names.getFirst()).isEmpty());
+        assertEquals(List.of(), cluster.ips(shop, names.getFirst()));
+    }
+
+    @Test
+    void whoSharesAnAddressSharesTheHome() {
+        create(4);
+        cluster.create(
+                shop, "first", service -> annotated("allow-shared-ip", "key").apply(service));
+        await("a home", () -> !home("first").isEmpty());
+        String address = cluster.ips(shop, "first").getFirst();
+        cluster.create(
+                shop,
+                "second",
+                service -> annotated("loadBalancerIPs", address)
+                        .andThen(annotated("allow-shared-ip", "key"))
+                        .andThen(spec(one -> one.editFirstPort().withPort(81).endPort()))
+                        .apply(service));
+        await("the same home", () -> node("second", "").equals(node("first", "-")));
+
+        String other = node("first", "").equals("a") ? "b" : "a";
+        annotate("second", other);
+        await(
+                "both move",
+                () -> node("second", "").equals(other) && node("first", "").equals(other));
+    }
+
+    @Test
+    void aUserWritesTheNode() {
+        create(1);
+        annotate("web-0", "silent");
+        await("the revision is added", () -> home("web-0").matches("silent@[1-9][0-9]*"));
+        assertEquals(List.of(), complaints());
+        String before = home("web-0");
+        annotate("web-0", "nod-1");
+        await("an event", () -> !complaints().isEmpty());
+        assertTrue(complaints()
+                .getFirst()
+                .contains("of the Service " + shop + "/web-0 has no effect: \"nod-1\" is no node"));
+        await("the home before", () -> home("web-0").startsWith("silent@"));
+        assertTrue(revision(home("web-0")) > revision(before));
+        String written = cluster.get(shop, "web-0").getMetadata().getResourceVersion();
+        assertTrue(!Await.until(
+                Duration.ofSeconds(2),
+                () -> !written.equals(cluster.get(shop, "web-0").getMetadata().getResourceVersion())));
+        assertEquals(1, complaints().size());
+    }
+
+    @Test
+    void oneCommandSpreadsWhatIsOnOneNode() throws Exception {
+        List<String> names = create(9);
+        cluster.create(shop, "inner", spec(one -> one.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)));
+        for (String name : names) {
+            run(documented("annotate service NAME")
+                    .replace("NAME", name + " -n " + shop)
+                    .replace("NODE", "a"));
+        }
+        await("all on one", () -> share(names).equals(Map.of("a", 9)));
+        assertTrue(run(documented("get services")).contains(home(names.getFirst())));
+
+        String spread = documented("annotate services");
+        // As the page says for older versions.
+        run(
+                cluster.server().minorVersion() < 31
+                        ? spread.replace(
+                                "-A --field-selector spec.type=LoadBalancer",
+                                "-n " + shop + " " + String.join(" ", names))
+                        : spread);
+        await("spread", () -> share(names).equals(Map.of("a", 3, "b", 3, "c", 3)));
+        assertEquals("", home("inner"));
+    }
+
+    /** The controller is not there while homes are asked for, and what speakers say has been said before it leads. */
+    @Test
+    void speakersAreHeardAfterARestart() throws Exception {
+        List<String> names = create(6);
+        Map<String, String> before = new TreeMap<>();
+        names.forEach(name -> before.put(name, home(name)));
+        cluster.stopController();
+        cluster.runController();
+        cluster.create(shop, "late");
+        await("a home", () -> !home("late").isEmpty());
+        names.forEach(name -> assertEquals(before.get(name), home(name), "a restart writes nothing"));
+
+        cluster.stopController();
+        for (int i = 0; i < 3; i++) {
+            annotate(names.get(i), "");
+        }
+        // All are announced by one node: three have lost their home, and one is at home elsewhere.
+        String other = names.subList(3, 6).stream()
+                .filter(name -> !node(name, "").equals("b"))
+                .findFirst()
+                .orElseThrow();
+        say("b", List.of(names.get(0), names.get(1), names.get(2), other));
+        cluster.runController();
+        assertTrue(!Await.until(Duration.ofSeconds(5), () -> node(other, "").equals("b")), "not heard yet");
+        assertEquals("", home(names.getFirst()));
+        assertTrue(
+                Await.until(HEARD, () -> node(other, "").equals("b")),
+                () -> share(names).toString());
+        await("homes for all", () -> !share(names).containsKey(""));
+
+        say("c", List.of("late"));
+        await("heard at once", () -> node("late", "").equals("c"));
+        say("silent", List.of("late"));
+        assertTrue(
+                !Await.until(Duration.ofSeconds(2), () -> node("late", "").equals("silent")),
+                "what a speaker has said that is gone does not count");
+    }
+
+    private static void node(String name) {
+        var node = new NodeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .addToLabels(
+                        name.equals("excluded")
+                                ? Map.of("node.kubernetes.io/exclude-from-external-load-balancers", "")
+                                : Map.of())
+                .endMetadata()
+                .withNewSpec()
+                .withUnschedulable(name.equals("cordoned") ? true : null)
+                .endSpec()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+        cluster.client().resource(node).create();
+        cluster.client().resource(node).patchStatus();
+    }
+
+    private static void speaker(String node) {
+        var pod = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(SYSTEM)
+                .withName("speaker-" + node)
+                .addToLabels("app.kubernetes.io/component", "speaker")
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName(node)
+                .addNewContainer()
+                .withName("speaker")
+                .withImage("registry.example/speaker")
+                .endContainer()
+                .endSpec()
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+        cluster.client().resource(pod).create();
+        cluster.client().resource(pod).patchStatus();
+    }
+
+    /** As the speaker of a node says it in its ConfigurationState. */
+    private void say(String node, List<String> services) {
+        String names = String.join(
+                ", ", services.stream().map(name -> shop + "/" + name).sorted().toList());
+        cluster.server().manifests().applyText("""
+                apiVersion: metallb.io/v1beta1
+                kind: ConfigurationState
+                metadata:
+                  name: speaker-%s
+                  labels: {metallb.io/component-type: speaker, metallb.io/node-name: %s}
+                """.formatted(node, node), SYSTEM, Map.of());
+        cluster.client()
+                .genericKubernetesResources("metallb.io/v1beta1", "ConfigurationState")
+                .inNamespace(SYSTEM)
+                .withName("speaker-" + node)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"status": {"result": "Valid", "conditions": [
+                          {"type": "configReconcilerValid", "status": "True", "reason": "Reconciled", "message": "",
+                           "lastTransitionTime": "2026-01-01T00:00:00Z"},
+                          {"type": "servicesAwayFromHome", "status": "True", "reason": "AnnouncedHere", "message": "%s",
+                           "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}""".formatted(names));
+    }
+
+    private List<String> create(int count) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            names.add("web-" + i);
+            cluster.create(shop, "web-" + i);
+        }
+        await("homes", () -> !share(names).containsKey(""));
+        return names;
+    }
+
+    /** Whoever writes again has another entry, by its time. */
+    private static int writers(Service service) {
+        return service.getMetadata().getManagedFields().size();
+    }
+
+    private void annotate(String name, String home) {
+        cluster.client()
+                .services()
+                .inNamespace(shop)
+                .withName(name)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"" + HOME + "\": \"" + home + "\"}}}");
+    }
+
+    /** The command of the page that begins so. */
+    private static String documented(String begin) throws IOException {
+        String page = Files.readString(ProjectFiles.get("docs/layer2.md"));
+        int start = page.indexOf("`kubectl " + begin) + 1;
+        assertTrue(start > 0, begin);
+        return page.substring(start, page.indexOf('`', start));
+    }
+
+    /** As a user types it; returns what it prints. */
+    private String run(String command) throws Exception {
+        Path output = folder.resolve("output.txt");
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        Path programs = Binaries.kubectl().map(Path::getParent).orElseThrow();
+        shell.environment().put("KUBECONFIG", cluster.server().kubeconfig().toString());
+        shell.environment().merge("PATH", programs.toString(), (path, first) -> first + ":" + path);
+        Process process = shell.start();
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS), command);
+        String said = Files.readString(output);
+        assertEquals(0, process.exitValue(), command + "\n" + said);
+        return said;
+    }
+
+    private String home(String name) {
+        return Objects.requireNonNullElse(
+                        cluster.get(shop, name).getMetadata().getAnnotations(), Map.<String, String>of())
+                .getOrDefault(HOME, "");
+    }
+
+    private String node(String name, String none) {
+        String home = home(name);
+        return home.contains("@") ? home.substring(0, home.indexOf('@')) : none;
+    }
+
+    private static long revision(String home) {
+        return Long.parseLong(home.substring(home.indexOf('@') + 1));
+    }
+
+    private Map<String, Integer> share(List<String> names) {
+        Map<String, Integer> share = new TreeMap<>();
+        names.forEach(name -> share.merge(node(name, ""), 1, Integer::sum));
+        return share;
+    }
+
+    private List<String> complaints() {
+        return cluster.events(shop, "web-0").stream()
+                .filter(event -> event.contains("UnknownHome"))
+                .toList();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.metallbj.lab.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The controller watches what only the status page needs while somebody looks, and for a minute more. */
+class LookedAtIT {
+    private static final Duration FORGOTTEN = Duration.ofSeconds(75);
+
+    @Test
+    void nothingIsKeptForThePageAMinuteAfterTheLastQuestion() throws Exception {
+        int port = ControllerCluster.freePort();
+        try (ControllerCluster cluster = ControllerCluster.start();
+                HttpClient http = HttpClient.newHttpClient()) {
+            cluster.pool("green", "192.0.2.0/24");
+            CustomResourceDefinition peers = removePeers(cluster);
+            Controller controller = cluster.startController("--status-page-port=" + port);
+            cluster.create("default", "web");
+            cluster.awaitIps("default", "web", "192.0.2.0");
+            assertFalse(controller.isLookedAt());
+
+            JsonNode all = ask(http, port, "");
+            assertTrue(all.path("whole").asBoolean());
+            assertEquals("default/web", all.at("/services/0/name").asText());
+            assertTrue(controller.isLookedAt());
+
+            cluster.create("default", "mail");
+            cluster.awaitIps("default", "mail", "192.0.2.1");
+            assertTrue(Await.until(Duration.ofSeconds(1), () -> tellsOfMailAlone(http, port, all)));
+
+            // A kind that is missing at the first look, and one whose watch has a gap.
+            installPeer(cluster, peers, "first", http, port);
+            removePeers(cluster);
+            installPeer(cluster, peers, "second", http, port);
+
+            assertTrue(Await.until(FORGOTTEN, () -> !controller.isLookedAt()));
+            assertTrue(
+                    Await.until(Duration.ofSeconds(15), () -> threads().isEmpty()),
+                    () -> "threads of the page: " + threads());
+            assertTrue(
+                    ask(http, port, all.path("revision").asText()).path("whole").asBoolean());
+        }
+    }
+
+    /** Deletes the kind BGPPeer; returns what brings it back. */
+    private static CustomResourceDefinition removePeers(ControllerCluster cluster) {
+        var stored = cluster.client()
+                .apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName("bgppeers.metallb.io");
+        CustomResourceDefinition definition = stored.require();
+        stored.delete();
+        ControllerCluster.await("no BGPPeers", () -> stored.get() == null);
+        definition.getMetadata().setResourceVersion(null);
+        return definition;
+    }
+
+    private static void installPeer(
+            ControllerCluster cluster, CustomResourceDefinition kind, String name, HttpClient http, int port) {
+        cluster.client().resource(kind).create();
+        String path = "/apis/metallb.io/v1beta2/namespaces/" + ControllerCluster.SYSTEM + "/bgppeers";
+        ControllerCluster.await("BGPPeers", () -> isServed(cluster, path));
+        cluster.client().raw(path, "POST", """
+        {"apiVersion": "metallb.io/v1beta2", "kind": "BGPPeer", "metadata": {"name": "%s"},
+         "spec": {"myASN": 64512, "peerASN": 64513, "peerAddress": "198.51.100.1"}}""".formatted(name));
+        assertTrue(
+                Await.until(
+                        FORGOTTEN,
+                        () -> ask(http, port, "")
+                                .path("peers")
+                                .findValuesAsText("name")
+                                .equals(List.of(name))),
+                name + " is shown");
+    }
+
+    private static boolean isServed(ControllerCluster cluster, String path) {
+        try {
+            return cluster.client().raw(path) != null;
+        } catch (KubernetesClientException notYet) {
+            return false;
+        }
+    }
+
+    private static boolean tellsOfMailAlone(HttpClient http, int port, JsonNode all) {
+        JsonNode news = ask(http, port, all.path("revision").asText());
+        assertFalse(news.path("whole").asBoolean());
+        return news.path("services").findValuesAsText("name").contains("default/mail");
+    }
+
+    private static JsonNode ask(HttpClient http, int port, String revision) {
+        URI uri = URI.create("http://127.0.0.1:" + port + "/overview?after=" + revision);
+        try {
+            HttpResponse<String> answer =
+                    http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+            assertEquals(200, answer.statusCode(), answer::body);
+            return new ObjectMapper().readTree(answer.body());
+        } catch (IOException failed) {
+            throw new AssertionError(failed);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(stopped);
+        }
+    }
+
+    private static Set<String> threads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(Set.of("onlookers", "reports", "doctor", "status-page-port")::contains)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,491 @@
+package dev.metallbj.lab.controller;
+
+import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
+import static dev.metallbj.lab.controller.ControllerCluster.await;
+import static dev.metallbj.lab.controller.Registration.handshake;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.Controller;
+import dev.metallbj.crd.bgp.BFDProfile;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.lab.controller.ApiRequests.Answer;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Webhooks, called by a real API server: answers, certificates, and what others do to them. One cluster; each test begins as before an installation. */
+class WebhookIT {
+
+    private static final String[] WEBHOOKS = {"--webhook-mode=enabled", "--webhook-port=0"};
+
+    private static ControllerCluster cluster;
+    private static Registration registration;
+    private static ApiRequests requests;
+
+    @TempDir
+    Path folder = Path.of("");
+
+    private final List<Controller> controllers = new ArrayList<>();
+
+    @BeforeAll
+    static void startCluster() throws Exception {
+        cluster = ControllerCluster.start();
+        cluster.namespace("shop");
+        registration = new Registration(cluster);
+        requests = new ApiRequests(cluster.server());
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        requests.close();
+        cluster.close();
+    }
+
+    @AfterEach
+    void begin() {
+        controllers.forEach(Controller::close);
+        registration.remove();
+        removeConfiguration();
+    }
+
+    private static void removeConfiguration() {
+        for (String kind : List.of("IPAddressPool", "L2Advertisement", "BGPAdvertisement", "Community")) {
+            cluster.client()
+                    .genericKubernetesResources("metallb.io/v1beta1", kind)
+                    .inNamespace(SYSTEM)
+                    .delete();
+        }
+    }
+
+    @Test
+    void badObjectsAreRefusedAndOddOnesWarnedOf() throws Exception {
+        run();
+        Answer good = pool("good", "192.0.2.0/28");
+        assertTrue(good.accepted(), good::toString);
+        assertEquals(List.of(), good.warnings());
+
+        Answer overlap = pool("bad", "192.0.2.8-192.0.2.20");
+        assertEquals(422, overlap.code(), overlap::toString);
+        for (String part : List.of("bad", "good", "192.0.2.8-192.0.2.20")) {
+            assertTrue(overlap.body().contains(part), overlap::toString);
+        }
+
+        Answer elsewhere = requests.create(
+                "shop", "IPAddressPool", "metadata: {name: lost}\nspec: {addresses: [192.0.2.64/28]}\n");
+        assertFalse(elsewhere.accepted(), elsewhere::toString);
+        assertTrue(elsewhere.body().contains(SYSTEM), elsewhere::toString);
+
+        Answer star = requests.create(SYSTEM, "L2Advertisement", """
+                metadata: {name: everywhere}
+                spec: {nodeSelectors: [{matchLabels: {kubernetes.io/hostname: "*"}}]}
+                """);
+        assertTrue(star.accepted() && star.warnings().size() == 1, star::toString);
+    }
+
+    @Test
+    void badBgpObjectsAreRefusedAtCreationAndAtChange() throws Exception {
+        run();
+        pool("routed", "198.51.100.0/24");
+        String peer = "myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, bfdProfile: good";
+        assertChecked("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
+        assertChecked("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
+        assertChecked("Community", "", "communities: [{name: a, value: b}]", "is not a community");
+        assertChecked("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
+        assertRefused("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
+        cluster.server()
+                .manifests()
+                .applyText("{apiVersion: v1, kind: Node, metadata: {name: edge, labels: {rack: a}}}", SYSTEM, Map.of());
+        assertRefused(
+                "BGPPeer",
+                "spec: {" + peer + ", nodeSelectors: [{matchLabels: {rack: a}}]}",
+                "the router of BGPPeer good");
+        cluster.client().nodes().withName("edge").delete();
+
+        var profile =
+                cluster.client().resources(BFDProfile.class).inNamespace(SYSTEM).withName("good");
+        String inUse =
+                assertThrows(KubernetesClientException.class, profile::delete).toString();
+        assertTrue(inUse.contains("is used by BGPPeer good"), inUse);
+        cluster.client()
+                .resources(BGPPeer.class)
+                .inNamespace(SYSTEM)
+                .withName("good")
+                .delete();
+        profile.delete();
+        assertNull(profile.get());
+    }
+
+    /** Leaves an object named {@code good}. */
+    private static void assertChecked(String kind, String fields, String badField, String words) throws Exception {
+        String bad = "spec: {" + badField + ", " + fields + "}";
+        assertRefused(kind, bad, words);
+        Answer good = requests.create(SYSTEM, kind, "metadata: {name: good}\nspec: {" + fields + "}");
+        assertTrue(good.accepted() && good.warnings().isEmpty(), good::toString);
+        var stored = cluster.client()
+                .genericKubernetesResources("metallb.io/" + ApiRequests.version(kind), kind)
+                .inNamespace(SYSTEM)
+                .withName("good");
+        String change = assertThrows(
+                        KubernetesClientException.class, () -> stored.patch(PatchContext.of(PatchType.JSON_MERGE), bad))
+                .toString();
+        assertTrue(change.contains(words), change);
+    }
+
+    private static void assertRefused(String kind, String yaml, String words) throws Exception {
+        Answer answer = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
+        assertTrue(answer.code() == 422 && answer.body().contains(words), answer::toString);
+    }
+
+    @Test
+    void peersAreWrittenAndReadInEitherVersion() throws Exception {
+        run();
+        for (String version : List.of("v1beta1", "v1beta2")) {
+            cluster.server().manifests().applyText("""
+                            apiVersion: metallb.io/%s
+                            kind: BGPPeer
+                            metadata: {name: from-%s}
+                            spec: {myASN: 64500, peerASN: 64501, keepaliveTime: 30s, peerAddress: 192.0.2.1, peerPort: 1179, vrf: from-%s}
+                            """.formatted(version, version, version), SYSTEM, Map.of());
+        }
+        Map<String, Object> spec = new HashMap<>(
+                Map.of("myASN", 64500, "peerASN", 64501, "keepaliveTime", "30s", "peerAddress", "192.0.2.1"));
+        spec.putAll(Map.of("peerPort", 1179, "disableMP", false, "dualStackAddressFamily", false));
+        for (String version : List.of("v1beta1", "v1beta2")) {
+            var peers = cluster.client().genericKubernetesResources("metallb.io/" + version, "BGPPeer");
+            // The cache of a version is filled when the first asks for it.
+            await(
+                    "peers as " + version,
+                    () -> served(() -> peers.inNamespace(SYSTEM).list()));
+            List<GenericKubernetesResource> found =
+                    peers.inNamespace(SYSTEM).list().getItems();
+            assertEquals(2, found.size());
+            for (GenericKubernetesResource peer : found) {
+                assertEquals("metallb.io/" + version, peer.getApiVersion());
+                spec.put("vrf", peer.getMetadata().getName());
+                assertEquals(spec, peer.getAdditionalProperties().get("spec"));
+            }
+        }
+        cluster.client()
+                .genericKubernetesResources("metallb.io/v1beta1", "BGPPeer")
+                .inNamespace(SYSTEM)
+                .delete();
+    }
+
+    private static boolean served(Runnable request) {
+        try {
+            request.run();
+            return true;
+        } catch (KubernetesClientException notYet) {
+            return false;
+        }
+    }
+
+    @Test
+    void callsAreAnsweredInLessThan200Ms() throws Exception {
+        run();
+        long[] took = new long[20];
+        for (int i = 0; i < took.length; i++) {
+            long begin = System.nanoTime();
+            assertTrue(tryPool().accepted());
+            took[i] = (System.nanoTime() - begin) / 1_000_000;
+        }
+        Arrays.sort(took);
+        System.out.printf("create with webhook: median %d ms, longest %d ms%n", took[10], took[19]);
+        assertTrue(took[10] < 200, () -> Arrays.toString(took));
+    }
+
+    @Test
+    void aMissingConfigurationIsNamedAndWaitedFor() throws Exception {
+        Controller controller = start();
+        await(
+                "the reason",
+                () -> controller
+                        .health()
+                        .missing()
+                        .toString()
+                        .contains("metallb-webhook-configuration does not exist"));
+        registration.create(controller.webhookPort());
+        awaitReady(controller);
+        assertTrue(tryPool().accepted());
+    }
+
+    @Test
+    void aRestartWritesNothing() throws Exception {
+        Controller first = run();
+        Map<String, String> secret = registration.secret();
+        first.close();
+        String before = registration.resourceVersion();
+        Controller second = start("--webhook-port=" + first.webhookPort());
+        awaitReady(second);
+        assertTrue(tryPool().accepted());
+        assertEquals(before, registration.resourceVersion());
+        assertEquals(secret, registration.secret());
+    }
+
+    @Test
+    void aSecretThatIsDeletedEmptiedOrFullOfGarbageIsMadeAgain() throws Exception {
+        Controller controller = run();
+        Map<String, String> secret = registration.secret();
+        List<Runnable> damages = List.of(
+                registration::deleteSecret,
+                registration::emptySecret,
+                () -> registration.overwriteSecret("tls.crt", "garbage"),
+                () -> registration.overwriteSecret("tls.key", secret.getOrDefault("ca.key", "")));
+        String before = registration.resourceVersion();
+        for (Runnable damage : damages) {
+            damage.run();
+            assertNotEquals(secret, registration.secret());
+            await("the Secret is back", () -> registration.secret().equals(secret));
+            assertTrue(tryPool().accepted());
+        }
+        assertEquals(List.of(), controller.health().missing());
+        assertEquals(before, registration.resourceVersion(), "nothing to do there");
+    }
+
+    @Test
+    void garbageInTheSecretAtTheStartIsReplaced() throws Exception {
+        Controller first = run();
+        String authority = registration.secret().getOrDefault("ca.crt", "");
+        first.close();
+        registration.overwriteSecret("ca.key", "garbage");
+        Controller second = start();
+        registration.create(second.webhookPort());
+        awaitReady(second);
+        assertNotEquals(authority, registration.secret().getOrDefault("ca.crt", ""));
+        assertTrue(tryPool().accepted());
+    }
+
+    @Test
+    void aBundleThatIsEmptiedOrOverwrittenIsPutBack() throws Exception {
+        run();
+        String bundle = registration.bundle();
+        assertEquals(registration.secret().get("ca.crt"), bundle);
+        for (String other : List.of("", registration.secret().getOrDefault("tls.crt", ""))) {
+            registration.overwriteBundle(other);
+            await("the bundle is back", () -> registration.bundle().equals(bundle));
+        }
+        assertTrue(tryPool().accepted());
+    }
+
+    @Test
+    void twoThatStartAtOnceAgree() throws Exception {
+        // One calls the API server through the same port as the other would; each is checked by itself below.
+        Controller one = start();
+        Controller two = start();
+        registration.create(one.webhookPort());
+        awaitReady(one);
+        awaitReady(two);
+        String authority = registration.secret().getOrDefault("ca.crt", "");
+        assertEquals(authority, registration.bundle());
+        assertEquals(handshake(one.webhookPort(), authority), handshake(two.webhookPort(), authority));
+        assertTrue(tryPool().accepted());
+
+        // Both look when it is gone; whoever is second finds what it would have written.
+        Map<String, String> secret = registration.secret();
+        registration.deleteSecret();
+        await("the Secret is back", () -> registration.secret().equals(secret));
+        Thread.sleep(500);
+        assertEquals(secret, registration.secret());
+        assertEquals(authority, registration.bundle());
+    }
+
+    @Test
+    void anApiServerThatIsNotThereYetIsWaitedFor() throws Exception {
+        cluster.server().stop();
+        Controller controller = start();
+        try {
+            await(
+                    "the reason",
+                    () -> controller.health().missing().stream()
+                            .anyMatch(line -> line.startsWith("webhooks: ") && !line.contains("no certificate yet")));
+        } finally {
+            cluster.server().start();
+        }
+        registration.create(controller.webhookPort());
+        awaitReady(controller);
+        assertTrue(tryPool().accepted());
+    }
+
+    @Test
+    void onlyWebhooksTouchesNoService() throws Exception {
+        cluster.client().leases().inNamespace(SYSTEM).delete();
+        Controller controller = start("--webhook-mode=onlywebhook");
+        registration.create(controller.webhookPort());
+        awaitReady(controller);
+        assertTrue(pool("green", "192.0.2.0/24").accepted());
+        cluster.create("shop", "web");
+        Answer refused = pool("bad", "192.0.2.0/33");
+        assertFalse(refused.accepted(), refused::toString);
+        Thread.sleep(500);
+        assertEquals(List.of(), cluster.ips("shop", "web"));
+        assertEquals(
+                List.of(), cluster.client().leases().inNamespace(SYSTEM).list().getItems());
+        cluster.delete("shop", "web");
+    }
+
+    @Test
+    void aCertificateOfOthersIsTakenAsItIs() throws Exception {
+        Controller first = run();
+        first.close();
+        Map<String, String> made = registration.secret();
+        write(made);
+        registration.deleteSecret();
+        String before = registration.resourceVersion();
+
+        Controller controller =
+                start("--webhook-port=" + first.webhookPort(), "--disable-cert-rotation", "--cert-dir=" + folder);
+        awaitReady(controller);
+        assertTrue(tryPool().accepted());
+        assertEquals(before, registration.resourceVersion(), "whose certificate it is, his is the bundle");
+        assertEquals(Map.of(), registration.secret());
+    }
+
+    @Test
+    void theProgramAsItIsDeliveredMakesCertificates() throws Exception {
+        int port = ControllerCluster.freePort();
+        registration.create(port);
+        ProcessBuilder builder = new ProcessBuilder(
+                        ProjectFiles.dist()
+                                .resolve("controller/bin/metallb-controller")
+                                .toString(),
+                        "--namespace=" + SYSTEM,
+                        "--port=0",
+                        "--health-probe-port=0",
+                        "--webhook-port=" + port)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "KUBECONFIG", cluster.server().kubeconfig().toString(),
+                        "JAVA_HOME", System.getProperty("java.home")));
+        Process process = builder.start();
+        try {
+            boolean made = Await.until(
+                    Duration.ofSeconds(30), () -> !registration.bundle().isEmpty());
+            assertTrue(made, () -> read(folder.resolve("log")));
+            assertEquals(registration.secret().get("ca.crt"), registration.bundle());
+            handshake(port, registration.bundle());
+        } finally {
+            process.destroy();
+            process.waitFor();
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException unreadable) {
+            return unreadable.toString();
+        }
+    }
+
+    @Test
+    void whatUsersHaveIsAccepted() throws Exception {
+        run();
+        List<Path> sets = new ArrayList<>(List.of(ProjectFiles.get("lab/manifests")));
+        Path seeds = Path.of(System.getProperty("vectors", "")).resolveSibling("seed-manifests");
+        if (Files.isDirectory(seeds)) {
+            sets.add(seeds);
+        } else {
+            System.out.println("SKIPPED the users' manifests: no folder " + seeds);
+        }
+        int accepted = 0;
+        for (Path set : sets) {
+            for (Path file : manifests(set)) {
+                accepted += apply(Files.readString(file));
+                removeConfiguration();
+            }
+        }
+        System.out.println(accepted + " objects accepted");
+        assertTrue(accepted >= 14, () -> "too few were found");
+    }
+
+    /** Every object of the group metallb.io by itself, in our namespace; returns how many were accepted. */
+    private static int apply(String text) {
+        int accepted = 0;
+        for (String document : text.split("(?m)^---.*$", -1)) {
+            if (document.contains("apiVersion: metallb.io/")) {
+                accepted += cluster.server()
+                        .manifests()
+                        .applyText(
+                                document.replaceAll("(?m)^  namespace: .*$", "  namespace: " + SYSTEM),
+                                SYSTEM,
+                                Map.of("X.X.X.X", "192.0.2.77"))
+                        .size();
+            }
+        }
+        return accepted;
+    }
+
+    private static List<Path> manifests(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".yaml"))
+                    // Helm values and the objects of other programs.
+                    .filter(file -> !file.toString().contains("docs-only")
+                            && !file.getFileName().toString().startsWith("values"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private void write(Map<String, String> secret) throws IOException {
+        for (String key : List.of("tls.crt", "tls.key")) {
+            Files.writeString(folder.resolve(key), secret.getOrDefault(key, ""));
+        }
+    }
+
+    private Controller start(String... flags) {
+        List<String> all = new ArrayList<>(List.of(WEBHOOKS));
+        all.addAll(List.of(flags));
+        Controller controller = cluster.startController(all.toArray(String[]::new));
+        controllers.add(controller);
+        return controller;
+    }
+
+    /** Starts one that the API server knows, and waits until it is ready. */
+    private Controller run() {
+        Controller controller = start();
+        registration.create(controller.webhookPort());
+        awaitReady(controller);
+        return controller;
+    }
+
+    private static void awaitReady(Controller controller) {
+        await(
+                "ready, but " + controller.health().missing(),
+                () -> controller.health().missing().isEmpty());
+    }
+
+    private static Answer pool(String name, String addresses) throws Exception {
+        return requests.create(
+                SYSTEM, "IPAddressPool", "metadata: {name: %s}\nspec: {addresses: [%s]}\n".formatted(name, addresses));
+    }
+
+    private static Answer tryPool() throws Exception {
+        return requests.tryToCreate(
+                SYSTEM, "IPAddressPool", "metadata: {name: tried}\nspec: {addresses: [203.0.113.0/24]}\n");
+    }
+}

@@ -1,0 +1,72 @@
+package dev.metallbj.lab.probe;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.run.Run;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Two servers that keep connections, one of which ends them. */
+@NeedsLab
+class HeldConnectionsIT {
+    private static final int PORT = 8080;
+
+    @Test
+    void whatEndsIsToldAndTheOthersStay() throws IOException {
+        try (Run run = Run.begin()) {
+            Segment segment = Segment.create(run);
+            Host a = segment.addNode("a", 0, List.of("eth0"));
+            Host b = segment.addNode("b", 1, List.of("eth0"));
+            Client client = new Client(segment.addClient("client", 0), run);
+            HttpServer one = serve(a);
+            HttpServer other = serve(b);
+            List<String> ips = List.of(a.addresses().v4(), b.addresses().v4());
+            try (HeldConnections held = HeldConnections.open(client, ips, PORT, 5)) {
+                HeldReport before = held.settledReport();
+                assertEquals(List.of(), before.broken());
+                assertEquals(
+                        List.of("a", "b", "a", "b", "a"),
+                        before.connections().stream()
+                                .map(HeldReport.Held::answeredBy)
+                                .toList());
+                one.stop(0);
+                HeldReport after = held.settledReport();
+                assertEquals(3, after.broken().size(), after::toString);
+                assertTrue(
+                        after.broken().stream().allMatch(broken -> broken.ip().equals(ips.getFirst())));
+            } finally {
+                other.stop(0);
+            }
+        }
+    }
+
+    private static HttpServer serve(Host host) throws IOException {
+        HttpServer server = host.namespace()
+                .call(() ->
+                        HttpServer.create(new InetSocketAddress(host.addresses().v4(), PORT), 0));
+        byte[] name = host.name().getBytes(StandardCharsets.UTF_8);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, name.length);
+            exchange.getResponseBody().write(name);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+
+    @Test
+    void anAnswerCountsOnceAllOfItIsThere() {
+        assertEquals(Optional.empty(), HeldConnection.body("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n"));
+        assertEquals(Optional.empty(), HeldConnection.body("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nnode-"));
+        assertEquals(Optional.of("node-a"), HeldConnection.body("HTTP/1.1 200 OK\r\ncontent-length: 6\r\n\r\nnode-a"));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.metallbj.lab.Alone;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.webhook.LoopbackWebhook;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A neighbour on the segment who scans ports, keeps connections and stops half-way, again and again, while both programs have 100m CPU: the kubelet gets every
+ * answer in time, and pools are checked.
+ */
+@NeedsLab
+@Alone
+class CrowdedPortsIT {
+    private static final int STARTING_MILLI_CPU = 400;
+    private static final int MILLI_CPU = 100;
+    private static final long MEMORY = 100L << 20;
+
+    /** {@code livenessProbe.timeoutSeconds} of the chart. */
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
+
+    private static final int ROUNDS = 3;
+    private static final int WEBHOOK_PORT = 9443;
+
+    private static final String NOTHING = "";
+    private static final String WHOLE_REQUEST = "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n";
+    private static final String HALF_A_REQUEST = "GET /hea";
+    private static final String HALF_A_HANDSHAKE = "\u0016\u0003\u0001\u0002\u0000\u0001\u0000\u0001";
+
+    private static final String POOL = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: NAME}
+            spec: {addresses: [ADDRESS/32]}
+            """;
+
+    @Test
+    void probesAndReviewsAreAnsweredInTime() throws Exception {
+        Optional<String> reason = Cgroup.unavailable();
+        reason.ifPresent(text -> System.out.println("SKIPPED CrowdedPortsIT: " + text));
+        assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
+        try (Lab lab =
+                Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
+            Node node = lab.nodes().getFirst();
+            LoopbackWebhook.withCertificate(lab);
+            Cgroup controllerLimits = Cgroup.create(lab.run(), "controller", STARTING_MILLI_CPU, MEMORY);
+            Cgroup speakerLimits = Cgroup.create(lab.run(), "speaker", STARTING_MILLI_CPU, MEMORY);
+            Program controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(controllerLimits));
+            Program speaker = lab.startSpeaker(node, List.of(), Map.of(), Optional.of(speakerLimits));
+            controller.awaitReady(PATIENCE);
+            speaker.awaitReady(PATIENCE);
+            apply(lab, "first", "192.0.2.200");
+            controllerLimits.limitCpu(MILLI_CPU);
+            speakerLimits.limitCpu(MILLI_CPU);
+
+            LivenessProbes ofController = LivenessProbes.start(lab.segment().namespace(), PROBE_LIMIT);
+            LivenessProbes ofSpeaker = LivenessProbes.start(node.host().namespace(), PROBE_LIMIT);
+            try (ofController;
+                    ofSpeaker) {
+                for (int round = 1; round <= ROUNDS; round++) {
+                    try (KeptConnections crowd =
+                            new KeptConnections(lab.client().host().namespace())) {
+                        crowd(
+                                crowd,
+                                AddressPlan.CONTROL_PLANE.v4(),
+                                node.host().addresses().v4());
+                        apply(lab, "pool-" + round, "192.0.2." + round);
+                        assertOverlapIsRefused(lab);
+                    }
+                }
+            }
+            for (LivenessProbes probes : List.of(ofController, ofSpeaker)) {
+                System.out.printf(
+                        "beside a crowd, within 100m CPU: %d probes, longest %d ms%n",
+                        probes.count(), probes.longest().toMillis());
+                assertEquals(List.of(), probes.failed());
+                assertTrue(probes.count() >= ROUNDS, "only " + probes.count() + " probes");
+            }
+            assertEquals(0, controllerLimits.oomKills() + speakerLimits.oomKills());
+            assertTrue(controller.isHealthy() && speaker.isHealthy());
+        }
+    }
+
+    private static void crowd(KeptConnections crowd, String controller, String speaker) throws IOException {
+        for (String address : List.of(controller, speaker)) {
+            crowd.open(100, address, Program.HEALTH_PORT, NOTHING);
+            crowd.open(100, address, Program.HEALTH_PORT, WHOLE_REQUEST);
+            crowd.open(10, address, Program.HEALTH_PORT, HALF_A_REQUEST);
+        }
+        crowd.open(110, controller, WEBHOOK_PORT, NOTHING);
+        crowd.open(10, controller, WEBHOOK_PORT, HALF_A_HANDSHAKE);
+        crowd.openEncrypted(100, controller, WEBHOOK_PORT);
+    }
+
+    /** The webhook's failurePolicy is Fail: without its answer there is no pool. */
+    private static void apply(Lab lab, String name, String address) {
+        lab.apiServer().manifests().applyText(POOL, lab.namespace(), Map.of("NAME", name, "ADDRESS", address));
+    }
+
+    /** Only the webhook knows that another pool has the address. */
+    private static void assertOverlapIsRefused(Lab lab) {
+        KubernetesClientException refused =
+                assertThrows(KubernetesClientException.class, () -> apply(lab, "wrong", "192.0.2.200"));
+        String message = String.valueOf(refused.getMessage());
+        assertTrue(message.contains("denied the request") && message.contains("first"), message);
+    }
+}

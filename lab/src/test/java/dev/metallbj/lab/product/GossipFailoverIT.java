@@ -1,0 +1,219 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Alone;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.AnswerProbe;
+import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.probe.Tenure;
+import dev.metallbj.lab.probe.UdpProbe;
+import dev.metallbj.lab.probe.UdpReport;
+import dev.metallbj.lab.program.LogLine;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The whole product while nodes and speakers die, leave and come back: {@code lab/manifests/dns-server}, three nodes, used by a client all the
+ * time. Each test leaves the cluster as it found it. Limits are many times of what is normal ({@code make bench} measures that).
+ */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Alone
+class GossipFailoverIT {
+    private static final String OPERATOR = "metallb-system";
+    private static final String IP = "192.0.2.53";
+    private static final int IN_A_ROW = 20;
+    private static final Duration TAKE_OVER = Duration.ofSeconds(5);
+
+    private Product product;
+    private List<Node> nodes;
+    private Node owner;
+    private Node successor;
+    private UdpProbe udp;
+
+    @BeforeAll
+    void start() {
+        product = Product.start(Lab.builder().nodes(3).namespace(OPERATOR));
+        nodes = product.lab().nodes();
+        owner = product.announceDns(IP);
+        successor = Product.electionWinner(
+                IP, nodes.stream().filter(node -> !node.equals(owner)).toList());
+        product.awaitMembers(3);
+        udp = UdpProbe.start(product.lab().client(), IP, 53);
+        awaitAnswers(owner);
+    }
+
+    @AfterAll
+    void stop() {
+        if (udp != null) {
+            udp.close();
+        }
+        if (product != null) {
+            product.close();
+        }
+    }
+
+    private void awaitAnswers(Node node) {
+        assertTrue(
+                udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, PATIENCE),
+                () -> IP + " is not answered by " + node + " but by "
+                        + udp.report().owners() + "; " + Product.log(product.speaker(node)));
+    }
+
+    /** Ends what a test has done: the address would stay where it went. */
+    private void bringHome() {
+        product.awaitMembers(3);
+        product.bringHome(IP, owner);
+        awaitAnswers(owner);
+    }
+
+    private UdpReport since(long begin) {
+        return udp.settledReport().between(begin, System.nanoTime());
+    }
+
+    private void assertShortOutage(long fault) {
+        UdpReport report = since(fault);
+        report.longestOutage()
+                .ifPresent(outage -> assertTrue(outage.duration().compareTo(TAKE_OVER) < 0, report::toString));
+    }
+
+    @Test
+    @Order(1)
+    void anotherNodeTakesOverWhenTheCableIsPulled() {
+        int before = product.speaker(successor).log().size();
+        long fault = System.nanoTime();
+        owner.host().unplug();
+        try {
+            awaitAnswers(successor);
+            assertShortOutage(fault);
+            LogLine line = product.speaker(successor)
+                    .awaitLog(before, log -> log.event().equals("failover"), PATIENCE);
+            assertEquals(owner.name(), line.field("from"));
+            assertEquals(successor.name(), line.field("to"));
+            product.awaitEvent(
+                    "default",
+                    "dns",
+                    "nodeAssigned: announcing from node \"" + successor.name()
+                            + "\" with protocol \"layer2\", failover ");
+            var metrics = product.speaker(successor).metrics();
+            String failovers = "metallb_layer2_failover_duration_seconds_";
+            assertEquals(1, metrics.value(failovers + "count").orElse(0));
+            assertEquals(1, metrics.value(failovers + "bucket{le=\"10\"}").orElse(0));
+        } finally {
+            owner.host().plugIn();
+        }
+        bringHome();
+    }
+
+    @Test
+    @Order(2)
+    void anotherNodeTakesOverWithoutTheApiServer() {
+        product.lab().apiServer().kill();
+        try {
+            long fault = System.nanoTime();
+            owner.host().unplug();
+            try {
+                awaitAnswers(successor);
+                assertShortOutage(fault);
+            } finally {
+                owner.host().plugIn();
+            }
+            product.awaitMembers(3);
+            awaitAnswers(successor);
+        } finally {
+            product.lab().apiServer().start();
+        }
+        bringHome();
+    }
+
+    @Test
+    @Order(3)
+    void aCordonMovesTheAddressAndLosesNothing() {
+        long begin = System.nanoTime();
+        owner.setUnschedulable(true);
+        awaitAnswers(successor);
+        owner.setUnschedulable(false);
+        bringHome();
+        assertEquals(0, since(begin).lost(), () -> since(begin).toString());
+    }
+
+    @Test
+    @Order(4)
+    void aSpeakerThatIsToldToEndHandsOverFirst() {
+        long begin = System.nanoTime();
+        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
+            assertEquals(0, product.speaker(owner).stop());
+            awaitAnswers(successor);
+            AnswerReport report = arp.report();
+            // Half a second is a machine that stood still; dropping first would take longer than gossip needs.
+            assertTrue(report.unanswered() < 100, report::toString);
+        }
+        product.startSpeaker(owner).awaitReady(PATIENCE);
+        bringHome();
+        assertEquals(0, since(begin).lost(), () -> since(begin).toString());
+    }
+
+    @Test
+    @Order(5)
+    void aStoppedSpeakerIsStoodInForAndIsOneOfThreeAgain() {
+        Program speaker = product.speaker(owner);
+        int before = product.speaker(successor).log().size();
+        long begin = System.nanoTime();
+        speaker.pause();
+        try {
+            awaitEvent("standIn", before);
+            product.awaitAnsweredBy(IP, owner, "eth0");
+        } finally {
+            speaker.resume();
+        }
+        awaitEvent("standInOver", before);
+        product.awaitAnsweredBy(IP, owner, "eth0");
+        product.awaitMembers(3);
+        assertEquals(
+                List.of(owner.name()),
+                since(begin).owners().stream().map(Tenure::owner).toList());
+        assertEquals(0, since(begin).lost(), () -> since(begin).toString());
+    }
+
+    @Test
+    @Order(6)
+    void afterAShortStopASpeakerAnswersWithoutWaitingForItsHeartbeat() {
+        Program speaker = product.speaker(owner);
+        long[] unanswered = new long[5];
+        for (int i = 0; i < unanswered.length; i++) {
+            speaker.pause();
+            try {
+                Await.pause(Duration.ofMillis(280));
+            } finally {
+                speaker.resume();
+            }
+            try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
+                Await.pause(Duration.ofSeconds(1));
+                unanswered[i] = arp.report().unanswered();
+            }
+        }
+        Arrays.sort(unanswered);
+        // The median, as the machine may stand still too; 50 requests are a quarter of a second.
+        assertTrue(unanswered[2] < 50, Arrays.toString(unanswered));
+    }
+
+    private void awaitEvent(String event, int before) {
+        product.speaker(successor).awaitLog(before, line -> line.event().equals(event), PATIENCE);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.GossipSetup;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.gossip.GossipMember;
+import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.gossip.SpeakerPod;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Two speakers, one of which is set up wrongly: each says so in its log and as an Event on its Pod, both keep running, and all is well as soon
+ * as it is set up as it should be: each test begins with another fault, the last one ends without.
+ */
+@NeedsLab
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class GossipProblemsIT {
+    private static final String OPERATOR = "metallb-system";
+
+    @AutoClose
+    private static Product product;
+
+    private static Node right;
+    private static Node wrong;
+
+    @BeforeAll
+    static void start() {
+        product = Product.start(Lab.builder().nodes(2).namespace(OPERATOR).withoutDataPath());
+        right = product.lab().node("node-a");
+        wrong = product.lab().node("node-b");
+        product.awaitMembers(2);
+    }
+
+    private static void expectProblem(Node node, String reason) {
+        Program speaker = product.speaker(node);
+        assertTrue(
+                Await.until(PATIENCE, () -> speaker.log().stream().anyMatch(line -> says(line.text(), reason))),
+                () -> "no line with " + reason + "; " + Product.log(speaker));
+        product.awaitEvent(OPERATOR, node.speakerPod(), reason + ": ");
+    }
+
+    private static boolean says(String line, String reason) {
+        return line.contains('"' + reason + '"') && line.contains("\"level\":\"warn\"");
+    }
+
+    private static void expectBothRunAlone() {
+        for (Node node : product.lab().nodes()) {
+            Program speaker = product.speaker(node);
+            speaker.awaitReady(PATIENCE);
+            assertTrue(speaker.isHealthy(), () -> Product.log(speaker));
+            assertTrue(Await.until(PATIENCE, () -> speaker.members("alive") == 1), () -> Product.log(speaker));
+        }
+    }
+
+    private static void restartWrong(Map<String, String> environment, String... flags) {
+        product.speaker(wrong).stop();
+        product.startSpeaker(wrong, environment, flags);
+    }
+
+    @Test
+    @Order(1)
+    void anotherKey() {
+        restartWrong(product.lab().gossip().withKey("other", "not the same secret"));
+        expectProblem(wrong, "GossipWrongKey");
+        expectProblem(right, "GossipWrongKey");
+        expectBothRunAlone();
+    }
+
+    @Test
+    @Order(2)
+    void noKey() {
+        restartWrong(product.lab().gossip().withoutKey());
+        expectProblem(wrong, "GossipNoKey");
+        expectProblem(right, "GossipNotEncrypted");
+        expectBothRunAlone();
+    }
+
+    @Test
+    @Order(3)
+    void anAddressThatTheNodeDoesNotHave() {
+        restartWrong(Map.of("METALLB_ML_BIND_ADDR", "192.0.2.200"));
+        expectProblem(wrong, "GossipBindFailed");
+        assertTrue(product.speaker(wrong).isHealthy());
+    }
+
+    @Test
+    @Order(5)
+    void aPortThatAFirewallBlocks() {
+        product.lab().segment().block(wrong.host(), GossipSetup.PORT);
+        restartWrong(Map.of());
+        // It is said after 30 s, for which a node that boots is given time.
+        expectBothRunAlone();
+        product.lab().segment().heal();
+        product.awaitMembers(2);
+    }
+
+    @Test
+    @Order(4)
+    void aFileOfParametersThatIsNone() {
+        restartWrong(Map.of(), product.lab().gossip().withParameters("broken", "{\"ProbeInterval\": 1"));
+        expectProblem(wrong, "GossipBadConfig");
+        product.awaitMembers(2);
+    }
+
+    /** It has the key, as a speaker of another cluster with the same Secret. */
+    @Test
+    @Order(6)
+    void aMemberThatIsNoNodeBecomesASpeakerWithItsNode() {
+        Lab lab = product.lab();
+        AddressPlan.Addresses addresses = AddressPlan.client(1);
+        SpeakerPod known = new SpeakerPod(
+                right.name(), List.of(IpAddress.parse(right.addresses().v4())), "");
+        GossipMember stranger = lab.segment()
+                .addClient("elsewhere", 1)
+                .namespace()
+                .call(() -> new GossipMember(
+                        "elsewhere",
+                        IpAddress.parse(addresses.v4()),
+                        lab.gossip().encryption(),
+                        () -> List.of(known)));
+        Node node = new Node("elsewhere", addresses, lab.kubernetes());
+        try (stranger) {
+            Program speaker = product.speaker(right);
+            assertTrue(Await.until(PATIENCE, () -> speaker.members("alive") == 3), () -> Product.log(speaker));
+            assertFalse(saysJoined(speaker, node), () -> Product.log(speaker));
+            node.register(Map.of());
+            assertTrue(Await.until(PATIENCE, () -> saysJoined(speaker, node)), () -> Product.log(speaker));
+        } finally {
+            node.unregister();
+        }
+    }
+
+    private static boolean saysJoined(Program speaker, Node node) {
+        return speaker.log().stream()
+                .map(line -> line.text())
+                .anyMatch(line -> line.contains("speaker joined the group")
+                        && line.contains("\"member\":\"" + node.name() + '"')
+                        && line.contains("\"level\":\"info\""));
+    }
+}

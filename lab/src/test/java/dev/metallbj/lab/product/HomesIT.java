@@ -1,0 +1,125 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Controller and speakers agree on where addresses are at home: as they are given, moved by hand, and spread by one request. */
+@NeedsLab
+class HomesIT {
+    private static final List<String> SERVICES = List.of("web-0", "web-1", "web-2", "web-3", "web-4", "web-5");
+
+    /** Speakers are not listened to in the first 30 s of leading, and speak after 10 s. */
+    private static final Duration HEARD = Duration.ofSeconds(60);
+
+    /** A speaker that has come back would have taken over, and have said so, by then. */
+    private static final Duration SETTLED = Duration.ofSeconds(15);
+
+    @Test
+    void whoIsTheHomeAnswers() {
+        try (Product product = Product.start(Lab.builder().nodes(3))) {
+            Lab lab = product.lab();
+            product.apply(lab.namespace(), "gitops/default/ipaddresspool.yaml");
+            product.apply(lab.namespace(), "gitops/default/l2advertisement.yaml");
+            assertTrue(Await.until(PATIENCE, () -> product.speakers().stream().allMatch(HomesIT::goesByHomes)));
+            for (String name : SERVICES) {
+                lab.apiServer().manifests().applyText("""
+                        apiVersion: v1
+                        kind: Service
+                        metadata: {name: %s}
+                        spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{port: 80}]}
+                        """.formatted(name), "default", Map.of());
+                product.awaitAddress("default", name);
+                product.serveEverywhere("default", name);
+            }
+            awaitAgreement(product, List.of(2, 2, 2));
+
+            Node first = lab.nodes().getFirst();
+            SERVICES.forEach(name -> annotate(lab, name, first.name()));
+            awaitAgreement(product, List.of(6));
+
+            SERVICES.forEach(name -> annotate(lab, name, ""));
+            awaitAgreement(product, List.of(2, 2, 2));
+
+            // Whoever takes over keeps them.
+            product.speaker(first).stop();
+            assertTrue(
+                    Await.until(HEARD, () -> !homes(product).containsValue(first.name())),
+                    () -> homes(product).toString());
+            Map<String, String> before = homes(product);
+            product.startSpeaker(first).awaitReady(Duration.ofSeconds(60));
+            assertFalse(Await.until(SETTLED, () -> !homes(product).equals(before)));
+            awaitAgreement(product, List.of(3, 3));
+        }
+    }
+
+    private static boolean goesByHomes(Program speaker) {
+        return speaker.process().logTail(1_000).contains("election rules in effect: set 3");
+    }
+
+    private static void awaitAgreement(Product product, List<Integer> shares) {
+        assertTrue(
+                Await.until(
+                        PATIENCE,
+                        () -> shares(product).equals(shares)
+                                && SERVICES.stream()
+                                        .allMatch(name -> answerers(product, name)
+                                                .equals(Set.of(homes(product).get(name))))),
+                () -> shares(product) + " " + homes(product) + " "
+                        + SERVICES.stream()
+                                .map(name -> answerers(product, name).toString())
+                                .toList() + Product.log(product.controller()));
+    }
+
+    private static Set<String> answerers(Product product, String name) {
+        Set<String> names = new TreeSet<>();
+        product.answerers(product.addresses("default", name).getFirst()).forEach(node -> names.add(node.name()));
+        return names;
+    }
+
+    private static List<Integer> shares(Product product) {
+        Map<String, Integer> shares = new TreeMap<>();
+        homes(product).values().forEach(node -> shares.merge(node, 1, Integer::sum));
+        List<Integer> counts = new ArrayList<>(shares.values());
+        counts.sort(null);
+        return counts;
+    }
+
+    private static Map<String, String> homes(Product product) {
+        Map<String, String> homes = new TreeMap<>();
+        for (String name : SERVICES) {
+            String home = product.service("default", name)
+                    .getMetadata()
+                    .getAnnotations()
+                    .getOrDefault("metallb.io/home", "");
+            homes.put(name, home.replaceFirst("@.*", ""));
+        }
+        return homes;
+    }
+
+    private static void annotate(Lab lab, String name, String home) {
+        lab.kubernetes()
+                .services()
+                .inNamespace("default")
+                .withName(name)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"metallb.io/home\": \"" + home + "\"}}}");
+    }
+}

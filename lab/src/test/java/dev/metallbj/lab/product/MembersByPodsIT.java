@@ -1,0 +1,260 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.GossipSetup;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.AnswerProbe;
+import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.packet.MacAddress;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Without gossip, and with speakers on two of three nodes: who answers follows the speakers' Pods. Their objects are written here as the DaemonSet, the kubelet
+ * and the controller of nodes would. Each test leaves the cluster as it found it.
+ */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MembersByPodsIT {
+    private static final String SYSTEM = "metallb-system";
+    private static final String IP = "192.0.2.53";
+
+    /** A move takes milliseconds; the machine is shared. */
+    private static final Duration MOVE = Duration.ofSeconds(5);
+
+    private static final Duration START = Duration.ofSeconds(60);
+
+    private final Map<Node, Program> speakers = new HashMap<>();
+
+    @AutoClose
+    private Lab lab;
+
+    /** The second and the third of the election; the first has no speaker. */
+    private Node owner;
+
+    private Node successor;
+
+    @BeforeAll
+    void start() {
+        lab = Lab.builder()
+                .nodes(3)
+                .namespace(SYSTEM)
+                .withoutGossip()
+                .crds(ProjectFiles.get("crds/manifests"))
+                .start();
+        List<Node> ranking = new ArrayList<>(lab.nodes());
+        ranking.remove(Product.electionWinner(IP, ranking));
+        owner = Product.electionWinner(IP, ranking);
+        ranking.remove(owner);
+        successor = ranking.getFirst();
+
+        Program controller = lab.startController();
+        for (Node node : List.of(owner, successor)) {
+            createPod(node);
+            startSpeaker(node);
+        }
+        for (Node node : List.of(owner, successor)) {
+            speaker(node).awaitReady(START);
+            report(node, true);
+        }
+        controller.awaitReady(START);
+        apply(SYSTEM, "ipaddresspool.yaml");
+        apply(SYSTEM, "l2advertisement.yaml");
+        apply("default", "service.yaml");
+        lab.endpoints().setReady("default", "dns", lab.nodes());
+    }
+
+    @Test
+    @Order(1)
+    void aNodeWithoutASpeakerDoesNotWin() {
+        assertTrue(Await.until(PATIENCE, () -> answers().equals(List.of(mac(owner)))), this::complaint);
+        awaitStatusOf(owner);
+    }
+
+    /** As in a rolling update: the Pod is told to end, another one takes its place, and is ready at last. */
+    @Test
+    @Order(2)
+    void theAddressMovesWhenThePodIsToldToEndAndReturnsWhenTheNextIsReady() {
+        try (AnswerProbe arp = AnswerProbe.start(lab.client(), IP)) {
+            long told = System.nanoTime();
+            pod(owner).delete(); // stays until the kubelet says that it has ended
+            assertTrue(pod(owner).get().isMarkedForDeletion());
+            awaitAnsweredBy(successor, arp);
+            assertMove(arp, told);
+            awaitStatusOf(successor);
+            assertEquals(0, speaker(owner).stop());
+            pod(owner).withGracePeriod(0).delete();
+
+            long gone = System.nanoTime();
+            createPod(owner);
+            startSpeaker(owner);
+            report(owner, false);
+            speaker(owner).awaitReady(START);
+            long ready = System.nanoTime();
+            assertEquals(
+                    Set.of(mac(successor)), arp.report().between(gone, ready).answerers());
+            report(owner, true);
+            awaitAnsweredBy(owner, arp);
+            assertMove(arp, ready);
+        }
+    }
+
+    /** The controller of nodes takes the condition Ready from the Pods of a node that it does not hear of any more. */
+    @Test
+    @Order(3)
+    void theAddressMovesWhenKubernetesHasLostTheNode() {
+        try (AnswerProbe arp = AnswerProbe.start(lab.client(), IP)) {
+            speaker(owner).kill();
+            long noticed = System.nanoTime();
+            report(owner, false);
+            awaitAnsweredBy(successor, arp);
+            assertMove(arp, noticed);
+            startSpeaker(owner);
+            speaker(owner).awaitReady(START);
+            long ready = System.nanoTime();
+            report(owner, true);
+            awaitAnsweredBy(owner, arp);
+            assertMove(arp, ready);
+        }
+    }
+
+    /** One answers before and one after, and in between nobody or both for a moment. */
+    private void assertMove(AnswerProbe arp, long begin) {
+        AnswerReport report = arp.report().between(begin, System.nanoTime());
+        Duration unanswered = AnswerProbe.INTERVAL.multipliedBy(report.unanswered());
+        assertTrue(unanswered.compareTo(MOVE) < 0, () -> report.story(begin));
+        assertTrue(report.doubled().duration().compareTo(MOVE) < 0, () -> report.story(begin));
+    }
+
+    private void awaitAnsweredBy(Node node, AnswerProbe arp) {
+        long begin = System.nanoTime();
+        assertTrue(
+                Await.until(MOVE, () -> answers().equals(List.of(mac(node)))),
+                () -> "not " + node + " but "
+                        + arp.report().between(begin, System.nanoTime()).story(begin) + "; " + complaint());
+    }
+
+    /** What {@code kubectl get servicel2statuses} shows. */
+    private void awaitStatusOf(Node node) {
+        String uid = pod(node).get().getMetadata().getUid();
+        assertTrue(Await.until(PATIENCE, () -> statusOwners().equals(List.of(uid))), () -> uid + " " + statusOwners());
+    }
+
+    private List<String> statusOwners() {
+        return lab
+                .kubernetes()
+                .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
+                .inNamespace(SYSTEM)
+                .list()
+                .getItems()
+                .stream()
+                .flatMap(status -> status.getMetadata().getOwnerReferences().stream())
+                .filter(reference -> reference.getKind().equals("Pod"))
+                .map(reference -> reference.getUid())
+                .toList();
+    }
+
+    private List<MacAddress> answers() {
+        return lab.client().resolve(IP, Duration.ofMillis(200)).stream()
+                .map(answer -> answer.mac())
+                .toList();
+    }
+
+    private static MacAddress mac(Node node) {
+        return Product.mac(node, "eth0");
+    }
+
+    private String complaint() {
+        return IP + " should be answered by another; " + Product.log(speaker(owner)) + "\n"
+                + Product.log(speaker(successor));
+    }
+
+    private Program speaker(Node node) {
+        return requireNonNull(speakers.get(node), node + " has no speaker");
+    }
+
+    private void startSpeaker(Node node) {
+        Map<String, String> environment = new HashMap<>(lab.apiServer().podEnvironment(lab.user(Program.Kind.SPEAKER)));
+        environment.put("METALLB_NAMESPACE", SYSTEM);
+        environment.put("METALLB_POD_NAME", node.speakerPod());
+        environment.put("METALLB_NODE_NAME", node.name());
+        environment.put("METALLB_ML_LABELS", GossipSetup.LABELS);
+        speakers.put(
+                node,
+                Program.start(
+                        lab.processes(),
+                        new Program.Start(
+                                Program.Kind.SPEAKER,
+                                node.speakerPod(),
+                                node.host().namespace(),
+                                List.of(),
+                                environment,
+                                Optional.empty())));
+    }
+
+    private void apply(String namespace, String file) {
+        lab.apiServer().manifests().apply(ProjectFiles.get("lab/manifests/dns-server/" + file), namespace, Map.of());
+    }
+
+    private PodResource pod(Node node) {
+        return lab.kubernetes().pods().inNamespace(SYSTEM).withName(node.speakerPod());
+    }
+
+    private void createPod(Node node) {
+        Pod pod = new PodBuilder()
+                .withNewMetadata()
+                .withName(node.speakerPod())
+                .addToLabels("app.kubernetes.io/name", "metallb")
+                .addToLabels("app.kubernetes.io/component", "speaker")
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName(node.name())
+                .withHostNetwork(true)
+                .addNewContainer()
+                .withName("speaker")
+                .withImage("example.com/speaker:1")
+                .endContainer()
+                .endSpec()
+                .build();
+        lab.kubernetes().pods().inNamespace(SYSTEM).resource(pod).create();
+    }
+
+    private void report(Node node, boolean ready) {
+        pod(node)
+                .editStatus(pod -> new PodBuilder(pod)
+                        .editOrNewStatus()
+                        .withPhase("Running")
+                        .withConditions()
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus(ready ? "True" : "False")
+                        .endCondition()
+                        .endStatus()
+                        .build());
+    }
+}

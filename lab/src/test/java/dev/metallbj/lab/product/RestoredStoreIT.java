@@ -1,0 +1,97 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.apiserver.StoreCopy;
+import dev.metallbj.lab.program.LogLine;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A snapshot of etcd is put back while controller and speakers run. The revisions of the store are lower than those they have seen, and for such a watch
+ * the API server has no news until they are higher again.
+ */
+@NeedsLab
+class RestoredStoreIT {
+    private static final String OPERATOR = "metallb";
+
+    /** More than the API server makes by itself while it starts. */
+    private static final int LOST_CHANGES = 600;
+
+    @Test
+    void whatTheSnapshotHasIsServedAndWhatItHasNotIsFree() {
+        try (Product product = Product.start(Lab.builder().nodes(2).namespace(OPERATOR))) {
+            Lab lab = product.lab();
+            product.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
+            product.apply(OPERATOR, "home-cluster/l2advertisement-minimal.yaml");
+            String kept = serve(product, "kept");
+
+            lab.apiServer().stop();
+            StoreCopy snapshot = lab.apiServer().copyStore();
+            lab.apiServer().start();
+            String late = serve(product, "late");
+            for (int i = 0; i < LOST_CHANGES; i++) {
+                change(lab.kubernetes(), i);
+            }
+            long before = lab.apiServer().revision();
+
+            lab.apiServer().stop();
+            lab.apiServer().restoreStore(snapshot);
+            lab.apiServer().start();
+            long restored = lab.apiServer().revision();
+
+            product.awaitSilence(late);
+            String after = serve(product, "after");
+            assertEquals(late, after, "the address is free again");
+            product.awaitAnnouncer(kept, lab.nodes());
+            assertTrue(lab.apiServer().revision() < before, "otherwise nothing was tested: " + restored);
+            product.speakers().forEach(speaker -> speaker.awaitLog(line -> is(line, "storeWentBack"), PATIENCE));
+            LogLine missed = product.controller().awaitLog(line -> is(line, "servicesMissed"), PATIENCE);
+            assertEquals("1", missed.field("count"), missed.toString());
+        }
+    }
+
+    private static boolean is(LogLine line, String event) {
+        return line.event().equals(event);
+    }
+
+    /** Creates a Service with an endpoint on each node, and waits until it is answered. */
+    private static String serve(Product product, String name) {
+        product.lab()
+                .kubernetes()
+                .resource(new ServiceBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName(name)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withType("LoadBalancer")
+                        .addNewPort()
+                        .withPort(80)
+                        .endPort()
+                        .endSpec()
+                        .build())
+                .create();
+        product.serveEverywhere("default", name);
+        String address = product.awaitAddress("default", name);
+        product.awaitAnnouncer(address, product.lab().nodes());
+        return address;
+    }
+
+    private static void change(KubernetesClient client, int number) {
+        client.resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("changed")
+                        .endMetadata()
+                        .addToData("number", Integer.toString(number))
+                        .build())
+                .serverSideApply();
+    }
+}

@@ -1,0 +1,358 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.crd.ServiceL2Status;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.BGPSessionState;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.apiserver.AuditLog;
+import dev.metallbj.lab.apiserver.ServiceAddresses;
+import dev.metallbj.lab.chart.Helm;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Both programs at work with the chart's service accounts and nothing but the chart's roles: nothing they ask for is denied, and nothing is
+ * allowed that they do not ask for, by the API server's own audit log.
+ */
+@NeedsLab
+class RolesIT {
+    private static final String SYSTEM = "metallb-system";
+    /**
+     * Not to be seen in this log: the API server asks for the first two itself when an apply makes an object, and writes a patch down; the speaker reads
+     * its own Pod only where the watch of Pods has not shown it, as without gossip; the controller looks for the old ConfigMap only if it has read the
+     * pools before it has made those of the values; the Lease is watched by who stands by, and for a moment at the start.
+     */
+    private static final Set<String> NOT_SEEN = Set.of(
+            "create ipaddresspools.metallb.io",
+            "create l2advertisements.metallb.io",
+            "get pods",
+            "get configmaps",
+            "list leases.coordination.k8s.io",
+            "watch leases.coordination.k8s.io");
+
+    private static final String POOLS = """
+            ipAddressPools:
+            - {name: primary, addresses: [192.0.2.10-192.0.2.20]}
+            - {name: second, addresses: [203.0.113.0/28], autoAssign: false}
+            l2Advertisements: [{name: primary}, {name: second, ipAddressPools: [second]}]
+            """;
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @SuppressWarnings("NullAway.Init") // begun by the test
+    private Lab lab;
+
+    @SuppressWarnings("NullAway.Init") // as above
+    private Program controller;
+
+    @Test
+    void nothingIsDeniedAndNothingAllowedInVain() throws Exception {
+        try (Lab started = Lab.builder().nodes(2).leastPrivilege().start()) {
+            lab = started;
+            String rendered = install(POOLS);
+            controller = lab.startController(
+                    List.of("--webhook-mode=enabled", "--objects-configmap=metallb-values-objects"),
+                    Map.of("METALLB_ML_SECRET_NAME", "metallb-memberlist", "METALLB_DEPLOYMENT", "metallb-controller"),
+                    Optional.empty());
+            // As in a new installation: the Secret is not mounted yet.
+            Map<String, String> gossip = Map.of(
+                    "METALLB_ML_SECRET_NAME",
+                    "metallb-memberlist",
+                    "METALLB_ML_SECRET_KEY_PATH",
+                    java.nio.file.Files.createDirectory(folder.resolve("unmounted"))
+                            .toString());
+            List<Program> speakers = lab.nodes().stream()
+                    .map(node -> lab.startSpeaker(node, List.of(), gossip, Optional.empty()))
+                    .toList();
+            controller.awaitReady(Duration.ofSeconds(60));
+            speakers.forEach(speaker -> speaker.awaitReady(Duration.ofSeconds(60)));
+
+            work();
+
+            List<String> complaints = new ArrayList<>();
+            check(rendered, Program.Kind.CONTROLLER, complaints);
+            check(rendered, Program.Kind.SPEAKER, complaints);
+            assertEquals(List.of(), complaints, () -> "\n" + String.join("\n", complaints));
+        }
+    }
+
+    /** What makes each of them use each of its rights. */
+    private void work() {
+        apply("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: web}
+                spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{port: 80}]}
+                """);
+        await("an address", () -> !status().isEmpty());
+        lab.endpoints().setReady("default", "web", lab.nodes());
+        await("a status", () -> count("ServiceL2Status") == 1);
+        workWithBgp();
+        look("/overview");
+        look("/why?service=default/web");
+        // Twice the same is one Event with a count: a patch.
+        for (int i = 0; i < 2; i++) {
+            ask("192.0.2.99");
+            await("no address", () -> status().isEmpty());
+            ask("192.0.2.15");
+            await("an address again", () -> !status().isEmpty());
+            await("a status again", () -> count("ServiceL2Status") == 1);
+        }
+        // By hand, so that a webhook is called; the pool status follows.
+        apply("""
+                apiVersion: metallb.io/v1beta1
+                kind: IPAddressPool
+                metadata: {name: third, namespace: metallb-system}
+                spec: {addresses: [198.51.100.0/28]}
+                """);
+        // What is put right.
+        for (String state :
+                List.of("controller", "speaker-" + lab.nodes().getFirst().name())) {
+            merge("ConfigurationState", state, "{\"metadata\": {\"labels\": {\"metallb.io/component-type\": \"x\"}}}");
+        }
+        awaitStatusLabelPutRight();
+        install(POOLS.replaceAll("- \\{name: second.*\n", "")
+                .replace(", {name: second, ipAddressPools: [second]}", ""));
+        await("the second pool is pruned", () -> count("IPAddressPool") == 2 && count("L2Advertisement") == 1);
+        lab.kubernetes().services().inNamespace("default").withName("web").delete();
+        await("no status", () -> count("ServiceL2Status") == 0);
+    }
+
+    /** The speakers may still be behind the changes of the address, and delete the status that is edited here. */
+    private void awaitStatusLabelPutRight() {
+        await("a speaker puts the label right", () -> {
+            if (!labels().contains("x")) {
+                all(ServiceL2Status.class).forEach(this::mislabel);
+            }
+            return lab.apiServer().audit(lab.user(Program.Kind.SPEAKER)).stream()
+                    .anyMatch(request ->
+                            request.verb().equals("patch") && request.resource().equals("servicel2statuses"));
+        });
+        await("the label is right", () -> count("ServiceL2Status") == 1 && labels().equals(Set.of("web")));
+    }
+
+    private void mislabel(ServiceL2Status status) {
+        try {
+            merge(
+                    "ServiceL2Status",
+                    status.getMetadata().getName(),
+                    "{\"metadata\": {\"labels\": {\"metallb.io/service-name\": \"x\"}}}");
+        } catch (KubernetesClientException gone) {
+            assertEquals(404, gone.getCode(), gone::toString);
+        }
+    }
+
+    /** Nobody has the router's address: statuses are written whether a session is up or not. */
+    private void workWithBgp() {
+        lab.apiServer().manifests().applyText("""
+    {apiVersion: v1, kind: Secret, metadata: {name: router}, type: kubernetes.io/basic-auth, stringData: {password: secret}}
+    ---
+    {apiVersion: metallb.io/v1beta2, kind: BGPPeer, metadata: {name: router},
+     spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.254, passwordSecret: {name: router}}}
+    ---
+    {apiVersion: metallb.io/v1beta1, kind: BGPAdvertisement, metadata: {name: all}}
+    """, SYSTEM, Map.of());
+        awaitLabelPutRight(ServiceBGPStatus.class, ServiceBGPStatus.SERVICE_NAME_LABEL);
+        awaitLabelPutRight(BGPSessionState.class, BGPSessionState.PEER_LABEL);
+        await("the page shows the session", () -> look("/overview").contains("192.0.2.254"));
+        lab.kubernetes()
+                .resources(BGPPeer.class)
+                .inNamespace(SYSTEM)
+                .withName("router")
+                .delete();
+        await(
+                "no statuses of BGP",
+                () -> all(ServiceBGPStatus.class).isEmpty()
+                        && all(BGPSessionState.class).isEmpty());
+    }
+
+    private <T extends HasMetadata> void awaitLabelPutRight(Class<T> kind, String label) {
+        await(
+                "a " + kind.getSimpleName() + " of each node",
+                () -> all(kind).size() == lab.nodes().size());
+        lab.kubernetes()
+                .resource(all(kind).getFirst())
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"labels\": {\"" + label + "\": \"x\"}}}");
+        await(
+                label + " is put right",
+                () -> all(kind).stream()
+                        .noneMatch(one -> one.getMetadata().getLabels().containsValue("x")));
+    }
+
+    /** A list with a limit is answered also while the API server still fills its cache of the kind. */
+    private <T extends HasMetadata> List<T> all(Class<T> kind) {
+        return lab.kubernetes()
+                .resources(kind)
+                .inNamespace(SYSTEM)
+                .list(new ListOptionsBuilder().withLimit(100L).build())
+                .getItems();
+    }
+
+    /** Opens a path of the status page. */
+    private String look(String path) {
+        return Product.statusPage(lab, path);
+    }
+
+    /** Applies what the chart renders, but has the API server call the webhook where it is: beside it. */
+    private String install(String values) {
+        try {
+            Helm helm = Helm.without(folder);
+            Path file = java.nio.file.Files.writeString(folder.resolve("values.yaml"), values);
+            String rendered = helm.run(
+                    "template",
+                    "--no-hooks",
+                    "metallb",
+                    ProjectFiles.get("helm/metallb").toString(),
+                    "-n",
+                    SYSTEM,
+                    "-f",
+                    file.toString());
+            List<String> documents = Arrays.stream(rendered.split("(?m)^---$"))
+                    .filter(one -> !one.contains("\nkind: Service\n"))
+                    .toList();
+            lab.apiServer()
+                    .manifests()
+                    .applyText(String.join("\n---\n", documents), SYSTEM, Map.of("port: 443", "port: 9443"));
+            lab.apiServer().manifests().applyText("""
+                            apiVersion: v1
+                            kind: Service
+                            metadata: {name: metallb-webhook-service}
+                            spec: {type: ExternalName, externalName: 127.0.0.1}
+                            """, SYSTEM, Map.of());
+            return rendered;
+        } catch (java.io.IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+    }
+
+    private void check(String rendered, Program.Kind kind, List<String> complaints) {
+        List<AuditLog.Request> requests = lab.apiServer().audit(lab.user(kind));
+        assertTrue(requests.size() > 20, () -> kind + " asked " + requests.size() + " times only");
+        requests.stream()
+                .filter(request -> request.code() == 403)
+                .forEach(request -> complaints.add(kind + " was denied: " + request));
+        Set<String> used = new TreeSet<>();
+        requests.forEach(request -> used.add(right(request.group(), request.resource(), request.verb())));
+        for (String right : rights(rendered, "metallb-" + kind.name().toLowerCase(java.util.Locale.ROOT))) {
+            if (!used.contains(right) && !NOT_SEEN.contains(right)) {
+                complaints.add(kind + " may, and did not: " + right);
+            }
+        }
+    }
+
+    /** What the roles give that are bound to a service account. */
+    private static Set<String> rights(String rendered, String account) {
+        List<JsonNode> objects = Arrays.stream(rendered.split("(?m)^---$"))
+                .filter(one -> one.contains("kind: "))
+                .map(one -> new ObjectMapper().<JsonNode>valueToTree(Serialization.unmarshal(one, Map.class)))
+                .toList();
+        Set<String> rights = new TreeSet<>();
+        for (JsonNode binding : objects) {
+            if (binding.at("/kind").asText().endsWith("RoleBinding")
+                    && binding.at("/subjects").findValuesAsText("name").contains(account)) {
+                objects.stream()
+                        .filter(role -> role.at("/kind").equals(binding.at("/roleRef/kind"))
+                                && role.at("/metadata/name").equals(binding.at("/roleRef/name")))
+                        .forEach(role -> role.at("/rules").forEach(rule -> add(rule, rights)));
+            }
+        }
+        return rights;
+    }
+
+    private static void add(JsonNode rule, Set<String> rights) {
+        for (JsonNode group : rule.path("apiGroups")) {
+            for (JsonNode resource : rule.path("resources")) {
+                for (JsonNode verb : rule.path("verbs")) {
+                    rights.add(right(group.asText(), resource.asText(), verb.asText()));
+                }
+            }
+        }
+    }
+
+    private static String right(String group, String resource, String verb) {
+        return verb + " " + resource + (group.isEmpty() ? "" : "." + group);
+    }
+
+    private void ask(String address) {
+        lab.kubernetes()
+                .services()
+                .inNamespace("default")
+                .withName("web")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"metallb.io/loadBalancerIPs\": \"" + address + "\"}}}");
+    }
+
+    private void merge(String kind, String name, String patch) {
+        lab.kubernetes()
+                .genericKubernetesResources("metallb.io/v1beta1", kind)
+                .inNamespace(SYSTEM)
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
+    private void apply(String yaml) {
+        lab.apiServer().manifests().applyText(yaml, "default", Map.of());
+    }
+
+    private String status() {
+        return String.join(",", ServiceAddresses.of(lab.kubernetes(), "default", "web"));
+    }
+
+    /** The Services that statuses are about, by their labels. */
+    private Set<String> labels() {
+        Set<String> labels = new TreeSet<>();
+        lab.kubernetes()
+                .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
+                .inNamespace(SYSTEM)
+                .list()
+                .getItems()
+                .forEach(one -> labels.add(one.getMetadata().getLabels().getOrDefault("metallb.io/service-name", "")));
+        return labels;
+    }
+
+    private int count(String kind) {
+        return lab.kubernetes()
+                .genericKubernetesResources("metallb.io/v1beta1", kind)
+                .inNamespace(SYSTEM)
+                .list()
+                .getItems()
+                .size();
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        Supplier<String> logs = () -> what + "; " + Product.log(controller);
+        assertTrue(Await.until(PATIENCE, condition), logs);
+    }
+}

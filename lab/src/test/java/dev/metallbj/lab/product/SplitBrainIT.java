@@ -1,0 +1,347 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Alone;
+import dev.metallbj.lab.GossipSetup;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.AnswerProbe;
+import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.probe.ArpResponder;
+import dev.metallbj.lab.probe.ArpStorm;
+import dev.metallbj.lab.probe.UdpProbe;
+import dev.metallbj.lab.probe.UdpReport;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.packet.MacAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The wire decides (behaviour 7): whatever gossip believes, one node answers for an address, and if one can, one does. A dual-stack Service on
+ * three nodes, used by a client all the time; asked for every 5 ms by ARP and by neighbour solicitation. Each test leaves the cluster as it found
+ * it.
+ */
+@NeedsLab
+@Alone
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SplitBrainIT {
+    private static final String V4 = "192.0.2.53";
+    private static final String V6 = "2001:db8:100::53";
+    private static final int IN_A_ROW = 20;
+    /** Requests a millisecond. */
+    private static final int STORM = 50;
+
+    private static final Duration TAKE_OVER = Duration.ofSeconds(5);
+    /** Within which there is one again after a healing; the figure is 1 s ({@code make bench ONLY=partition}), the machine is shared. */
+    private static final Duration ONE_AGAIN = Duration.ofSeconds(2);
+
+    private static final String MANIFEST = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: both, namespace: metallb-system}
+            spec: {addresses: [192.0.2.0/24, "2001:db8:100::/64"]}
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata: {name: both, namespace: metallb-system}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: dns, annotations: {metallb.io/loadBalancerIPs: "192.0.2.53,2001:db8:100::53"}}
+            spec:
+              type: LoadBalancer
+              ipFamilyPolicy: RequireDualStack
+              ipFamilies: [IPv4, IPv6]
+              ports: [{name: dns, port: 53, protocol: UDP}]
+            """;
+
+    private Product product;
+    private List<Node> nodes;
+    private Node owner;
+    private Node successor;
+    private Segment segment;
+    private UdpProbe udp4;
+    private UdpProbe udp6;
+
+    @BeforeAll
+    void start() {
+        product = Product.start(Lab.builder().nodes(3));
+        nodes = product.lab().nodes();
+        segment = product.lab().segment();
+        product.lab().apiServer().manifests().applyText(MANIFEST, "default", Map.of());
+        Await.until(PATIENCE, () -> product.addresses("default", "dns").size() == 2);
+        assertEquals(List.of(V4, V6), product.addresses("default", "dns"), () -> Product.log(product.controller()));
+        product.serveEverywhere("default", "dns");
+        owner = product.awaitAnnouncer(V4, nodes);
+        successor = Product.electionWinner(
+                V4, nodes.stream().filter(node -> !node.equals(owner)).toList());
+        product.awaitMembers(3);
+        udp4 = UdpProbe.start(product.lab().client(), V4, 53);
+        udp6 = UdpProbe.start(product.lab().client(), V6, 53);
+        awaitAnswers(owner);
+    }
+
+    @AfterAll
+    void stop() {
+        if (udp6 != null) {
+            udp4.close();
+            udp6.close();
+        }
+        if (product != null) {
+            product.close();
+        }
+    }
+
+    @AfterEach
+    void restore() {
+        segment.heal();
+        product.awaitMembers(3);
+        product.bringHome(V4, owner);
+        awaitAnswers(owner);
+    }
+
+    private void awaitAnswers(Node node) {
+        for (UdpProbe udp : List.of(udp4, udp6)) {
+            assertTrue(
+                    udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, PATIENCE),
+                    () -> "not answered by " + node + " but by " + udp.report().owners() + "; "
+                            + Product.log(product.speaker(node)));
+        }
+    }
+
+    private static UdpReport since(UdpProbe udp, long begin) {
+        return udp.settledReport().between(begin, System.nanoTime());
+    }
+
+    private void assertNothingLost(long begin) {
+        assertEquals(0, since(udp4, begin).lost(), () -> since(udp4, begin).toString());
+        assertEquals(0, since(udp6, begin).lost(), () -> since(udp6, begin).toString());
+    }
+
+    private void assertShortOutage(long fault) {
+        for (UdpProbe udp : List.of(udp4, udp6)) {
+            UdpReport report = since(udp, fault);
+            report.longestOutage()
+                    .ifPresent(outage -> assertTrue(outage.duration().compareTo(TAKE_OVER) < 0, report::toString));
+        }
+    }
+
+    private Set<MacAddress> macOf(Node node) {
+        return Set.of(Product.mac(node, "eth0"));
+    }
+
+    private void assertOneAnswerer(AnswerReport report, Node node) {
+        assertTrue(report.sent() > 0 && report.unanswered() < report.sent(), report::toString);
+        assertEquals(macOf(node), report.answerers(), report::toString);
+        assertEquals(0, report.doubled().count(), report::toString);
+    }
+
+    /** Nobody else may answer while the owner's speaker lives, and somebody must as soon as it does not. */
+    @Test
+    @Order(1)
+    void aSpeakerThatCannotHearTheOthersGoesOnAloneUntilItFallsSilent() throws InterruptedException {
+        long begin = System.nanoTime();
+        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
+                AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
+            segment.blockBetweenNodes(owner.host(), GossipSetup.PORT);
+            product.awaitEvent("default", "dns", "SplitBrainAvoided: ");
+            Thread.sleep(5_000);
+            assertOneAnswerer(arp.report(), owner);
+            assertOneAnswerer(ndp.report(), owner);
+            assertNothingLost(begin);
+            assertEquals(
+                    1,
+                    product.events("default", "dns").stream()
+                            .filter(event -> event.startsWith("SplitBrainAvoided"))
+                            .count(),
+                    () -> product.events("default", "dns").toString());
+        }
+        assertTakenOver();
+    }
+
+    @Test
+    @Order(2)
+    void aSegmentCutInTwoHasOneAnswererOnEachSideAndOneInAllAfterwards() throws InterruptedException {
+        segment.cutFromNodes(owner.host());
+        Await.until(PATIENCE, () -> product.answerers(V4).equals(Set.of(owner, successor)));
+        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+            Thread.sleep(500);
+            AnswerReport report = arp.report();
+            assertEquals(
+                    Set.of(Product.mac(owner, "eth0"), Product.mac(successor, "eth0")),
+                    report.answerers(),
+                    report::toString);
+        }
+        segment.heal();
+        long healed = System.nanoTime();
+        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
+                AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
+            Thread.sleep(ONE_AGAIN.toMillis() + 700);
+            long later = healed + ONE_AGAIN.toNanos();
+            // Both have announced meanwhile, and either may learn that the other had given it up (behaviour 5.9).
+            Node keeper = product.answerers(V4).contains(successor) ? successor : owner;
+            assertOneAnswerer(arp.report().between(later, System.nanoTime()), keeper);
+            assertOneAnswerer(ndp.report().between(later, System.nanoTime()), keeper);
+        }
+    }
+
+    /** The others hear the owner badly, and it hears them well: what it sends is lost, its answers to a unicast question too. */
+    @Test
+    @Order(3)
+    void lossInOneDirectionMakesNoSecondAnswererForLong() throws InterruptedException {
+        for (Node node : nodes) {
+            if (!node.equals(owner)) {
+                segment.loseOneWay(owner.host(), node.host(), 60);
+            }
+        }
+        long begin = System.nanoTime();
+        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+            Thread.sleep(4_000);
+            AnswerReport report = arp.report();
+            assertTrue(report.unanswered() * 100 <= report.sent() * 2, report::toString);
+            // Each false alarm is taken back within a moment.
+            assertTrue(report.doubled().count() * 4 <= report.sent(), report::toString);
+        }
+        assertTrue(
+                since(udp4, begin).lost() * 100 <= since(udp4, begin).sent() * 2,
+                () -> since(udp4, begin).toString());
+    }
+
+    /** Broadcasts are answered for the dead, as EVPN fabrics do it; a unicast question is not. */
+    @Test
+    @Order(4)
+    void aFabricThatAnswersForTheDeadDoesNotStopTheFailover() {
+        MacAddress dead = Product.mac(owner, "eth0");
+        segment.suppressArp(V4);
+        try (ArpResponder fabric = ArpResponder.start(segment.namespace(), Segment.BRIDGE, V4, dead)) {
+            assertEquals(List.of(dead), product.answers(V4), "the fabric answers");
+            assertTrue(fabric.answered() > 0);
+            assertTakenOver();
+        }
+    }
+
+    /** A router with proxy ARP answers every question for these addresses with its own MAC, asked by broadcast or unicast. */
+    @Test
+    @Order(5)
+    void aRouterThatAnswersForEverybodyDoesNotStopTheFailover() {
+        Host router = product.lab().addClient("router", 7).host();
+        router.proxyArp("192.0.2.0/24");
+        Await.until(
+                PATIENCE,
+                () -> product.answers(V4)
+                        .contains(MacAddress.parse(router.addresses().mac())));
+        try {
+            assertTrue(
+                    product.answers(V4)
+                            .contains(MacAddress.parse(router.addresses().mac())),
+                    "the router answers too");
+            owner.host().unplug();
+            assertTrue(
+                    Await.until(TAKE_OVER, () -> product.answers(V4).containsAll(macOf(successor))),
+                    () -> Product.log(product.speaker(successor)));
+        } finally {
+            router.unplug();
+            owner.host().plugIn();
+        }
+    }
+
+    /** kube-proxy in IPVS mode without strictARP: every node's kernel answers, the winner's peers' as well. */
+    @Test
+    @Order(6)
+    void aKernelThatAnswersByItselfDoesNotStopAnybody() {
+        Node other = nodes.stream()
+                .filter(node -> !node.equals(owner) && !node.equals(successor))
+                .findFirst()
+                .orElseThrow();
+        other.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
+        try {
+            assertTrue(product.answers(V4).containsAll(macOf(other)), "its kernel answers");
+            assertTakenOver();
+            product.awaitEvent("default", "dns", "DuplicateAnswer: ");
+        } finally {
+            other.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "1");
+        }
+    }
+
+    /** Address by address: what a dead speaker's node answers for by itself stays there, what it does not answer for is taken over. */
+    @Test
+    @Order(7)
+    void aNodeWhoseKernelAnswersForItsDeadSpeakerKeepsWhatItAnswersFor() throws InterruptedException {
+        owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
+        try {
+            long begin = System.nanoTime();
+            product.speaker(owner).kill();
+            assertTrue(
+                    udp6.awaitAnswers(successor.name(), begin, IN_A_ROW, PATIENCE),
+                    () -> Product.log(product.speaker(successor)));
+            try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+                Thread.sleep(2_000);
+                assertOneAnswerer(arp.report(), owner);
+            }
+            assertEquals(0, since(udp4, begin).lost(), () -> since(udp4, begin).toString());
+        } finally {
+            owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "1");
+        }
+        assertTrue(
+                Await.until(PATIENCE, () -> product.answerers(V4).equals(Set.of(successor))),
+                () -> Product.log(product.speaker(successor)));
+        product.startSpeaker(owner).awaitReady(PATIENCE);
+    }
+
+    /** Half of the questions are for an address that is announced. */
+    @Test
+    @Order(8)
+    void aStormOfQuestionsMovesNothing() throws InterruptedException {
+        int before = failovers();
+        try (ArpStorm storm = ArpStorm.start(
+                product.lab().addClient("noisy", 9),
+                List.of(
+                        new ArpStorm.Part(List.of(V4), STORM / 2),
+                        new ArpStorm.Part(List.of("192.0.2.99", "203.0.113.1"), STORM / 2)))) {
+            long begin = System.nanoTime();
+            Thread.sleep(2_000);
+            double perMilli = storm.sent() * 1e6 / (System.nanoTime() - begin);
+            System.out.printf("a storm of %.0f requests a millisecond%n", perMilli);
+            assertTrue(perMilli > STORM / 5.0, perMilli + " requests a millisecond");
+        }
+        assertEquals(before, failovers(), () -> Product.log(product.speaker(successor)));
+        assertTrue(product.speakers().stream().allMatch(Program::isHealthy));
+        assertEquals(macOf(owner), Set.copyOf(product.answers(V4)));
+    }
+
+    private int failovers() {
+        return (int) product.speakers().stream()
+                .flatMap(speaker -> speaker.log().stream())
+                .filter(line -> line.event().equals("failover"))
+                .count();
+    }
+
+    private void assertTakenOver() {
+        long fault = System.nanoTime();
+        owner.host().unplug();
+        try {
+            awaitAnswers(successor);
+            assertShortOutage(fault);
+        } finally {
+            owner.host().plugIn();
+        }
+    }
+}

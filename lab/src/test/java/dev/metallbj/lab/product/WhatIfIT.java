@@ -1,0 +1,174 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.ServiceEndpoint;
+import dev.metallbj.lab.run.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** What the controller foretells of a node that goes is what the speakers then do. One cluster with a few Services. */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WhatIfIT {
+    private static final int SERVICES = 8;
+
+    @AutoClose
+    private Product product;
+
+    private List<Node> nodes;
+
+    /** Addresses, by Service. */
+    private final Map<String, String> addresses = new TreeMap<>();
+
+    @BeforeAll
+    void start() {
+        product = Product.start(Lab.builder().nodes(4));
+        nodes = product.lab().nodes();
+        apply("""
+                apiVersion: metallb.io/v1beta1
+                kind: IPAddressPool
+                metadata: {name: home}
+                spec: {addresses: [192.0.2.10-192.0.2.50]}
+                ---
+                apiVersion: metallb.io/v1beta1
+                kind: L2Advertisement
+                metadata: {name: all}
+                """, product.lab().namespace());
+        for (int i = 0; i < SERVICES; i++) {
+            serve("s" + i, i % 2 == 0 ? "Cluster" : "Local", "{}");
+        }
+        serve("first", "Cluster", "{metallb.io/loadBalancerIPs: 192.0.2.50, metallb.io/allow-shared-ip: dns}");
+    }
+
+    /** The controller learns from statuses, which are written some time after an address is answered for. */
+    @BeforeEach
+    void controllerKnowsWhoAnswers() {
+        assertTrue(
+                Await.until(
+                        PATIENCE,
+                        () -> ask("/overview")
+                                        .path("services")
+                                        .valueStream()
+                                        .filter(this::isAsOnTheWire)
+                                        .count()
+                                == addresses.size()),
+                () -> ask("/overview").toString());
+    }
+
+    private boolean isAsOnTheWire(JsonNode service) {
+        return product.answerers(addresses.getOrDefault(service.path("name").asText(), "")).stream()
+                .map(Node::name)
+                .toList()
+                .equals(List.of(service.path("node").asText()));
+    }
+
+    private void apply(String yaml, String namespace) {
+        product.lab().apiServer().manifests().applyText(yaml, namespace, Map.of());
+    }
+
+    private void serve(String name, String policy, String annotations) {
+        apply("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: %s, annotations: %s}
+                spec: {type: LoadBalancer, externalTrafficPolicy: %s, ports: [{port: 80}]}
+                """.formatted(name, annotations, policy), "default");
+        product.serveEverywhere("default", name);
+        addresses.put("default/" + name, product.awaitAddress("default", name));
+    }
+
+    private JsonNode ask(String path) {
+        try {
+            return new ObjectMapper().readTree(Product.statusPage(product.lab(), path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** With the most addresses, so that something moves. */
+    private Node busiest() {
+        String name = "";
+        int most = 0;
+        for (JsonNode node : ask("/status?format=json").path("nodes")) {
+            if (node.path("addresses").asInt() > most) {
+                most = node.path("addresses").asInt();
+                name = node.path("name").asText();
+            }
+        }
+        assertTrue(most > 0, "a node answers for something");
+        return product.lab().node(name);
+    }
+
+    private void happens(JsonNode foretold, String when, Node gone) {
+        assertFalse(foretold.path("moves").isEmpty(), foretold::toString);
+        for (JsonNode move : foretold.path("moves")) {
+            String ip = addresses.getOrDefault(move.path("service").asText(), "");
+            Node next = product.lab().node(move.path(when).asText());
+            Await.until(PATIENCE, () -> product.answerers(ip).equals(Set.of(next)));
+            assertEquals(Set.of(next), product.answerers(ip), () -> ip + " of " + gone + ": " + foretold);
+        }
+    }
+
+    @Test
+    @Order(1)
+    void eachNodeAndAddressIsTold() {
+        JsonNode overview = ask("/overview");
+        assertTrue(overview.path("whole").asBoolean());
+        assertEquals(nodes.size(), overview.path("nodes").size());
+        for (JsonNode service : overview.path("services")) {
+            String ip = addresses.getOrDefault(service.path("name").asText(), "");
+            assertEquals(ip, service.path("addresses").path(0).asText());
+        }
+        assertEquals(addresses.size(), overview.path("services").size());
+        JsonNode nothing = ask("/overview?after=" + overview.path("revision").asText());
+        assertFalse(nothing.path("whole").asBoolean());
+    }
+
+    @Test
+    @Order(2)
+    void whereAddressesGoWhenANodeIsDrained() {
+        Node node = busiest();
+        JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
+        node.setUnschedulable(true);
+        List<ServiceEndpoint> others = nodes.stream()
+                .filter(other -> !other.equals(node))
+                .map(ServiceEndpoint::ready)
+                .toList();
+        for (String service : addresses.keySet()) {
+            product.lab().endpoints().set("default", service.substring("default/".length()), others);
+        }
+        happens(foretold, "drained", node);
+        node.setUnschedulable(false);
+    }
+
+    @Test
+    @Order(3)
+    void whereAddressesGoWhenANodeDies() {
+        Node node = busiest();
+        JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
+        node.host().unplug();
+        happens(foretold, "dead", node);
+    }
+}

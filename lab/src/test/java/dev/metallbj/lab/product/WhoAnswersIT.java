@@ -1,0 +1,233 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.AnswerProbe;
+import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.packet.MacAddress;
+import io.fabric8.kubernetes.api.model.NodeAddressBuilder;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Somebody answers who can: rule set 2 (behaviour 5) on three nodes. Each test leaves the cluster as it found it. */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WhoAnswersIT {
+    private static final String V4 = "192.0.2.6";
+    private static final String V6 = "2001:db8:100::6";
+    private static final String ELSEWHERE = "203.0.113.5";
+
+    private static final Duration START = Duration.ofSeconds(60);
+
+    private static final String POOLS = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: all, namespace: metallb-system}
+            spec: {addresses: [192.0.2.0/28, "2001:db8:100::/120", 203.0.113.0/28, 198.51.100.11-198.51.100.13]}
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata: {name: all, namespace: metallb-system}
+            """;
+
+    private Product product;
+    private List<Node> nodes;
+
+    @BeforeAll
+    void start() {
+        // Nobody may have an address of a node on its loopback interface.
+        product = Product.start(Lab.builder().nodes(3).withoutDataPath());
+        nodes = product.lab().nodes();
+        product.lab().apiServer().manifests().applyText(POOLS, "default", Map.of());
+        product.awaitMembers(3);
+        serve("both", "RequireDualStack", V4 + "," + V6);
+        serve("elsewhere", "SingleStack", ELSEWHERE);
+    }
+
+    @AfterAll
+    void stop() {
+        product.close();
+    }
+
+    private void serve(String name, String policy, String addresses) {
+        String service = """
+                apiVersion: v1
+                kind: Service
+                metadata: {name: %s, annotations: {metallb.io/loadBalancerIPs: "%s"}}
+                spec: {type: LoadBalancer, ipFamilyPolicy: %s, ports: [{port: 80}]}
+                """.formatted(name, addresses, policy);
+        product.lab().apiServer().manifests().applyText(service, "default", Map.of());
+        product.serveEverywhere("default", name);
+        for (String ip : addresses.split(",")) {
+            assertTrue(
+                    Await.until(
+                            PATIENCE, () -> product.addresses("default", name).contains(ip)),
+                    () -> Product.log(product.controller()));
+        }
+    }
+
+    @Test
+    void aNodesOwnAddressIsAnsweredByThisNodeAlone() throws InterruptedException {
+        Node owner = nodes.stream()
+                .filter(node ->
+                        !Product.electionWinner(node.addresses().v4(), nodes).equals(node))
+                .findFirst()
+                .orElseThrow();
+        serve("mistake", "SingleStack", owner.addresses().v4());
+        product.awaitEvent("default", "mistake", "nodeAssigned: announcing from node \"" + owner.name());
+        assertOnly(owner.addresses().v4(), owner, 2_000);
+        product.lab()
+                .kubernetes()
+                .services()
+                .inNamespace("default")
+                .withName("mistake")
+                .delete();
+    }
+
+    @Test
+    void anAddressThatAServiceHadBeforeItAppearedAtANodeStaysWhereItIs() throws InterruptedException {
+        Node winner = product.awaitAnnouncer(V4, nodes);
+        Node other = others(winner).getFirst();
+        Node restarted = others(winner).getLast();
+        setAddress(other, V4);
+        assertOnly(V4, winner, 2_000);
+        product.speaker(restarted).stop();
+        product.startSpeaker(restarted).awaitReady(START);
+        assertOnly(V4, winner, 2_000);
+        setAddress(other, other.addresses().v4());
+        product.awaitMembers(3);
+    }
+
+    private void setAddress(Node node, String ip) {
+        product.lab()
+                .kubernetes()
+                .nodes()
+                .withName(node.name())
+                .editStatus(one -> new NodeBuilder(one)
+                        .editStatus()
+                        .withAddresses(new NodeAddressBuilder()
+                                .withType("InternalIP")
+                                .withAddress(ip)
+                                .build())
+                        .endStatus()
+                        .build());
+    }
+
+    @Test
+    void aNodeWithoutIpv6LeavesADualStackServiceToOneThatHasIt() throws InterruptedException {
+        Node winner = product.awaitAnnouncer(V4, nodes);
+        product.awaitAnsweredBy(V6, winner, "eth0");
+        Node next = Product.electionWinner(V4, others(winner));
+        Node elsewhere = product.awaitAnnouncer(ELSEWHERE, nodes);
+        winner.host().namespace().sysctl("ipv6/conf/eth0/disable_ipv6", "1");
+        try {
+            product.awaitAnsweredBy(V6, next, "eth0");
+            product.awaitAnsweredBy(V4, next, "eth0");
+            assertOnly(ELSEWHERE, elsewhere, 500);
+        } finally {
+            winner.host().namespace().sysctl("ipv6/conf/eth0/disable_ipv6", "0");
+            winner.host().namespace().ip("addr", "replace", winner.addresses().v6() + "/64", "dev", "eth0", "nodad");
+        }
+        product.bringHome(V6, winner);
+        product.awaitAnsweredBy(V4, winner, "eth0");
+    }
+
+    @Test
+    void anAddressIsAnnouncedInItsNetworkWhereANodeIsInIt() {
+        Node winner = product.awaitAnnouncer(ELSEWHERE, nodes);
+        Node inside = others(winner).getFirst();
+        inside.host().namespace().ip("addr", "add", "203.0.113.14/28", "dev", "eth0");
+        product.awaitAnsweredBy(ELSEWHERE, inside, "eth0");
+        inside.host().namespace().ip("addr", "del", "203.0.113.14/28", "dev", "eth0");
+        product.bringHome(ELSEWHERE, winner);
+    }
+
+    @Test
+    void aNodeThatStartsWaitsUntilItIsReadyAndKeepsItsAddressesWhateverFollows() throws InterruptedException {
+        Node winner = product.awaitAnnouncer(V4, nodes);
+        Node next = Product.electionWinner(V4, others(winner));
+        product.speaker(winner).stop();
+        winner.setCondition("Ready", "False");
+        product.startSpeaker(winner).awaitReady(START);
+        product.awaitMembers(3);
+        assertOnly(V4, next, 3_000);
+        winner.setCondition("Ready", "True");
+        product.bringHome(V4, winner);
+        winner.setCondition("Ready", "False"); // as when its kubelet is started anew
+        assertOnly(V4, winner, 2_000);
+        // It loses the API server alone: who goes by the condition that follows sees it, and the node does not.
+        product.lab().segment().cutFromControlPlane(winner.host());
+        winner.setCondition("Ready", "Unknown");
+        assertOnly(V4, winner, Integer.getInteger("outage.millis", 3_000));
+        product.lab().segment().heal();
+        winner.setCondition("Ready", "True");
+    }
+
+    /** The last one: connections to the API server are cut too, and take their time. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void whenAllNodesGetOtherAddressesEachSpeakerSaysSoAndAllIsAnswered() throws InterruptedException {
+        Node first = product.awaitAnnouncer(V4, nodes);
+        Node second = product.awaitAnnouncer(ELSEWHERE, nodes);
+        for (Node node : nodes) {
+            change(node, node.addresses().v4(), moved(node));
+        }
+        for (Node node : nodes) {
+            product.speaker(node).awaitLog(line -> line.event().equals("gossipAddressGone"), PATIENCE);
+        }
+        assertOnly(V4, first, 2_000);
+        assertOnly(ELSEWHERE, second, 1_000);
+        for (Node node : nodes) {
+            change(node, moved(node), node.addresses().v4());
+        }
+        product.awaitMembers(3);
+        product.awaitAnnouncer(V4, nodes);
+        product.awaitAnnouncer(ELSEWHERE, nodes);
+    }
+
+    private String moved(Node node) {
+        return "198.51.100." + (91 + nodes.indexOf(node));
+    }
+
+    private static void change(Node node, String from, String to) {
+        // Otherwise the second address of a network goes with the first.
+        node.host().namespace().sysctl("ipv4/conf/all/promote_secondaries", "1");
+        node.host()
+                .namespace()
+                .ipBatch(List.of("addr add " + to + "/24 dev eth0", "addr del " + from + "/24 dev eth0"));
+    }
+
+    private List<Node> others(Node node) {
+        List<Node> others = new ArrayList<>(nodes);
+        others.remove(node);
+        return others;
+    }
+
+    private void assertOnly(String ip, Node node, long millis) throws InterruptedException {
+        try (AnswerProbe probe = AnswerProbe.start(product.lab().client(), ip)) {
+            Thread.sleep(millis);
+            AnswerReport report = probe.report();
+            Set<MacAddress> expected = Set.of(Product.mac(node, "eth0"));
+            assertEquals(expected, report.answerers(), () -> report + "; " + Product.log(product.speaker(node)));
+            assertTrue(report.unanswered() < report.sent() / 10, report::toString);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.Product.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.packet.MacAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * A cluster in which nothing has an IPv4 address: not the machines, nor the API server, gossip or a Service. Each test goes on from where the one before
+ * it stopped.
+ */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WithoutIpv4IT {
+    private static final String CONFIG = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata:
+              name: six
+            spec:
+              addresses: ["2001:db8:100::ab:cd00/120"]
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata:
+              name: six
+            """;
+    private static final String SERVICE = """
+            apiVersion: v1
+            kind: Service
+            metadata:
+              name: web
+            spec:
+              type: LoadBalancer
+              selector: {app: web}
+              ports:
+                - port: 80
+            """;
+
+    @AutoClose
+    private Product product;
+
+    private Client client;
+    private String ip;
+    private Node announcer;
+
+    @BeforeAll
+    void start() {
+        product = Product.start(Lab.builder().withoutV4());
+        client = product.lab().client();
+        product.lab().apiServer().manifests().applyText(CONFIG, product.lab().namespace(), Map.of());
+        product.lab().apiServer().manifests().applyText(SERVICE, "default", Map.of());
+        product.serveEverywhere("default", "web");
+        ip = product.awaitAddress("default", "web");
+        announcer = product.awaitAnnouncer(ip, product.lab().nodes());
+    }
+
+    @Test
+    @Order(1)
+    void speakersMeetAndOneAnswers() throws IOException {
+        for (Node node : product.lab().nodes()) {
+            assertEquals("", node.host().namespace().ip("-4", "addr", "show", "scope", "global"));
+        }
+        product.awaitMembers(3);
+        assertEquals("2001:db8:100::ab:cd00", ip);
+        assertEquals(announcer.name(), client.http(ip, 80).body().trim());
+        assertEquals(Optional.of(mac(announcer)), client.neighbour(ip));
+    }
+
+    @Test
+    @Order(2)
+    void anotherNodeTakesOverFromOneThatDies() throws IOException {
+        announcer.host().unplug();
+        List<Node> others = product.lab().nodes().stream()
+                .filter(node -> !node.equals(announcer))
+                .toList();
+        Node next = product.awaitAnnouncer(ip, others);
+        assertTrue(Await.until(PATIENCE, () -> client.neighbour(ip).equals(Optional.of(mac(next)))));
+        assertEquals(next.name(), client.http(ip, 80).body().trim());
+        announcer.host().plugIn();
+        product.awaitMembers(3);
+        assertEquals(
+                List.of(mac(next)),
+                product.answers(ip),
+                () -> "it stays; " + Product.log(product.speaker(announcer)) + Product.log(product.speaker(next)));
+    }
+
+    private static MacAddress mac(Node node) {
+        return Product.mac(node, "eth0");
+    }
+}

@@ -1,0 +1,200 @@
+package dev.metallbj.lab.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.NeedsCluster;
+import dev.metallbj.lab.cluster.Registry;
+import dev.metallbj.lab.cluster.product.Installation;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.process.Child;
+import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.process.Processes;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.run.Run;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a stranger gets: a version is published to a real registry, and a real cluster installs it by its name alone. */
+@NeedsCluster
+class ReleaseE2eIT {
+    private static final String REGISTRY = Registry.ADDRESS + "/you";
+    private static final String IMAGE = "you/metallb-java";
+    private static final String CHART = "you/metallb";
+    private static final String USER = "publisher";
+    private static final String PASSWORD = "only-for-this-test";
+    private static final String HASH = "$2y$05$fiGmqz3/A/POremFGNaKDOdMmkGSCEsaT40IJuEUwuAIaKwV.kKvO";
+
+    /** The image for the other processor is made under emulation. */
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    private static final String NEXT = "99.0.0";
+
+    @TempDir
+    Path folder = Path.of("");
+
+    @Test
+    void aClusterInstallsWhatWasPublishedAndGoesToTheNextVersionAndBack() {
+        try (Cluster cluster = Cluster.start(2, List.of(), step -> {})) {
+            Processes processes = new Processes(cluster.run());
+            Registry registry = Registry.start(cluster.segment(), processes, List.of());
+            publish(processes, cluster.segment(), Map.of());
+            String chart = "oci://" + registry.hostAddress() + "/you/metallb";
+
+            Installation installation = new Installation(cluster);
+            installation.applyService();
+            installation.installFrom(chart, "--plain-http");
+            installation.applyPool();
+            String ip = installation.awaitAddress();
+            installation.awaitAnnouncer(ip);
+            installation.get(ip);
+            Set<String> images = images(cluster);
+            assertEquals(Set.of(REGISTRY + "/metallb-java:" + ProjectFiles.version()), images);
+
+            publishNext(registry);
+            installation.upgradeFrom(chart, "--plain-http", "--version", NEXT);
+            assertEquals(Set.of(REGISTRY + "/metallb-java:" + NEXT), images(cluster));
+            installation.rollBack();
+            assertEquals(images, images(cluster));
+            assertEquals(ip, installation.awaitAddress());
+            installation.awaitAnnouncer(ip);
+            installation.get(ip);
+        }
+    }
+
+    /** The images of the programs. */
+    private static Set<String> images(Cluster cluster) {
+        return cluster.kubernetes().pods().inNamespace(Installation.NAMESPACE).list().getItems().stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .map(Pod::getSpec)
+                .flatMap(spec -> spec.getContainers().stream())
+                .map(container -> container.getImage())
+                .collect(Collectors.toSet());
+    }
+
+    /** The same programs once more, as another version. */
+    private void publishNext(Registry registry) {
+        String image = "docker://" + registry.hostAddress() + "/you/metallb-java:";
+        Commands.run(
+                "skopeo",
+                "copy",
+                "--all",
+                "--src-tls-verify=false",
+                "--dest-tls-verify=false",
+                image + ProjectFiles.version(),
+                image + NEXT);
+        Commands.run(
+                ProjectFiles.get("lab/helm/repository.sh").toString(),
+                folder.toString(),
+                REGISTRY + "/metallb-java:" + NEXT,
+                NEXT);
+        String helm =
+                Commands.run(ProjectFiles.get("lab/helm/build.sh").toString()).trim();
+        Commands.run(
+                helm + "/helm",
+                "push",
+                folder.resolve("metallb-" + NEXT + ".tgz").toString(),
+                "oci://" + registry.hostAddress() + "/you",
+                "--plain-http");
+    }
+
+    @Test
+    void itTakesThePasswordAndASecondRunChangesNothing() throws IOException {
+        try (Run run = Run.begin()) {
+            Segment segment = Segment.create(run);
+            Processes processes = new Processes(run);
+            Registry.start(segment, processes, List.of(USER + ":" + HASH));
+
+            Child refused = run(processes, segment, Map.of("REGISTRY_USER", USER, "REGISTRY_PASSWORD", "wrong"));
+            assertNotEquals(OptionalInt.of(0), refused.exitCode());
+            assertTrue(refused.logTail(5).contains("invalid username/password"), () -> refused.logTail(5));
+
+            Map<String, String> login = Map.of("REGISTRY_USER", USER, "REGISTRY_PASSWORD", PASSWORD);
+            publish(processes, segment, login);
+            Path pushed = ProjectFiles.get("target/release/pushed");
+            List<String> first = Files.readAllLines(pushed);
+            assertEquals(2, first.size(), first::toString);
+            publish(processes, segment, login);
+            assertEquals(first, Files.readAllLines(pushed));
+        }
+    }
+
+    /** First among the blobs of one processor's image, then between the two images. */
+    @Test
+    void anInterruptedRunLeavesNoHalfVersionAndTheNextOneDoesTheRest() throws IOException {
+        try (Run run = Run.begin()) {
+            Segment segment = Segment.create(run);
+            Processes processes = new Processes(run);
+            Registry registry = Registry.start(segment, processes, List.of());
+            for (Registry.Part part : List.of(Registry.Part.BLOBS, Registry.Part.MANIFESTS)) {
+                Child child = start(processes, segment, Map.of());
+                assertTrue(
+                        Await.until(LIMIT, () -> !registry.stored(IMAGE, part).isEmpty() || !child.isAlive()));
+                killAll(child);
+                assertFalse(registry.stored(IMAGE, part).isEmpty(), () -> child.logTail(20));
+                for (String name : List.of(IMAGE, CHART)) {
+                    assertEquals(List.of(), registry.stored(name, Registry.Part.TAGS), name + " after some " + part);
+                }
+            }
+            publish(processes, segment, Map.of());
+            for (String name : List.of(IMAGE, CHART)) {
+                assertEquals(List.of(ProjectFiles.version()), registry.stored(name, Registry.Part.TAGS));
+                // Reads each blob for each processor, and compares it with its digest.
+                Commands.run(
+                        "skopeo",
+                        "copy",
+                        "--all",
+                        "--src-tls-verify=false",
+                        "docker://" + registry.hostAddress() + "/" + name + ":" + ProjectFiles.version(),
+                        "dir:" + folder.resolve(name.replace('/', '-')));
+            }
+        }
+    }
+
+    /** As a machine that is switched off ends it, with all that it has started. */
+    private static void killAll(Child child) {
+        child.pause();
+        List<ProcessHandle> started = ProcessHandle.of(child.pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .toList();
+        started.forEach(ProcessHandle::destroyForcibly);
+        child.kill();
+        started.forEach(one -> one.onExit().join());
+    }
+
+    private static void publish(Processes processes, Segment segment, Map<String, String> environment) {
+        Child child = run(processes, segment, environment);
+        assertEquals(OptionalInt.of(0), child.exitCode(), () -> child.logTail(20));
+    }
+
+    private static Child run(Processes processes, Segment segment, Map<String, String> environment) {
+        Child child = start(processes, segment, environment);
+        child.awaitExit(LIMIT);
+        return child;
+    }
+
+    /** Inside the segment, where the registry has the address that goes into the chart. */
+    private static Child start(Processes processes, Segment segment, Map<String, String> environment) {
+        return processes.start(Command.of(
+                        "publish",
+                        List.of(ProjectFiles.get("release/publish.sh").toString()))
+                .withEnvironment(Map.of("REGISTRY", REGISTRY, "PLAIN_HTTP", "1"))
+                .withEnvironment(environment)
+                .in(segment.namespace()));
+    }
+}

@@ -1,0 +1,242 @@
+package dev.metallbj.lab.router;
+
+import static dev.metallbj.lab.router.BgpLab.ONLY_NODE_A;
+import static dev.metallbj.lab.router.BgpLab.PREFIX;
+import static dev.metallbj.lab.router.BgpLab.PREFIX_V6;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.node.Node;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Every kind of session with a real router, and what users are told when one does not come up. Each test has a router of its own. */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BgpSessionsIT {
+    private static final String ASNS = "myASN: 64512, peerASN: 64513, ";
+    private static final String BASIC_AUTH = "kubernetes.io/basic-auth";
+
+    @AutoClose
+    private BgpLab bgp;
+
+    private Node node;
+    private Frr frr;
+    private int routers;
+
+    @BeforeAll
+    void start() {
+        bgp = new BgpLab(Lab.builder().nodes(2).withoutGossip());
+        node = bgp.lab.node("node-a");
+        bgp.objects.apply("BFDProfile", "patient", "receiveInterval: 1000, detectMultiplier: 30");
+        bgp.startPrograms();
+    }
+
+    @BeforeEach
+    void addRouter() {
+        frr = new Frr(bgp.lab, bgp.host("frr" + routers++));
+    }
+
+    @AfterEach
+    void nothingIsLeftOfAPeerThatIsDeleted() {
+        bgp.objects.delete("BGPPeer", frr.toString());
+        bgp.await(false, () -> bgp.speaker(node).metrics().text().contains("peer="));
+        frr.kill();
+    }
+
+    @Test
+    void internalOverIpv6WithFourOctetsAndALocalPreference() {
+        frr.start(text -> text.replaceAll("6451[23]", "4200000001")
+                        .replace(node.addresses().v4(), node.addresses().v6())
+                + " neighbor nodes password s3cret\n");
+        bgp.objects.apply(
+                "BGPAdvertisement", "preferred", "localPref: 250, aggregationLength: 30, aggregationLengthV6: 124");
+        peer("myASN: 4200000001, dynamicASN: internal, password: s3cret, bfdProfile: patient, peerAddress: '"
+                + frr.host().addresses().v6() + "'");
+        bgp.await(
+                Set.of(new ReceivedRoute(node.addresses().v6(), "", 250, Set.of())),
+                () -> frr.routes("2001:db8:100::50/124"));
+        assertEquals(Set.of(), frr.routes(PREFIX));
+        bgp.await(1L, frr::bfdSessionsUp);
+        bgp.objects.delete("BGPAdvertisement", "preferred");
+    }
+
+    @Test
+    void localAsnSourceAddressRouterIdAndADevice() {
+        frr.start(
+                text -> text.replace(node.addresses().v4(), "198.51.100.91") + " neighbor nodes ttl-security hops 1\n");
+        peer(
+                "myASN: 65000, localASN: 64512, dynamicASN: external, sourceAddress: 198.51.100.91, routerID: 192.0.2.9, vrf: eth0, peerAddress: "
+                        + frr.address());
+        awaitEvent("sourceAddress 198.51.100.91 is not an address of this node");
+        node.host().namespace().ip("addr", "add", "198.51.100.91/24", "dev", "eth0");
+        bgp.await(Set.of(new ReceivedRoute("198.51.100.91", "64512", 100, Set.of())), () -> frr.routes(PREFIX));
+        assertEquals(
+                "192.0.2.9",
+                frr.show("bgp neighbors 198.51.100.91")
+                        .findPath("remoteRouterId")
+                        .asText());
+    }
+
+    @Test
+    void unnumbered() {
+        node.host()
+                .namespace()
+                .ipBatch(List.of(
+                        "link add up0 type veth peer name down0 netns "
+                                + frr.host().namespace().name(),
+                        "link set up0 up"));
+        frr.host().namespace().ip("link", "set", "down0", "up");
+        frr.start(text -> text + " neighbor down0 interface peer-group nodes\n");
+        peer("myASN: 64512, dynamicASN: external, interface: up0, bfdProfile: patient");
+        bgp.awaitText("via inet6 fe80::", () -> frr.host().namespace().ip("route", "show", PREFIX));
+        bgp.awaitText("dev down0", () -> frr.host().namespace().ip("-6", "route", "show", PREFIX_V6));
+        bgp.await(1L, frr::bfdSessionsUp);
+    }
+
+    @Test
+    void aRouterTwoHopsAway() {
+        Host between = bgp.host("between");
+        between.namespace().sysctl("ipv4/ip_forward", "1");
+        between.namespace()
+                .ipBatch(List.of(
+                        "link add far type veth peer name far netns "
+                                + frr.host().namespace().name(),
+                        "addr add 203.0.113.200/31 dev far",
+                        "link set far up"));
+        frr.host()
+                .namespace()
+                .ipBatch(List.of(
+                        "link set eth0 down",
+                        "addr add 203.0.113.201/31 dev far",
+                        "link set far up",
+                        "route add 198.51.100.0/24 via 203.0.113.200"));
+        node.host()
+                .namespace()
+                .ip("route", "add", "203.0.113.201", "via", between.addresses().v4());
+        frr.start(text -> text + " neighbor nodes ebgp-multihop 2\n neighbor nodes update-source 203.0.113.201\n");
+        peer(ASNS + "ebgpMultiHop: true, bfdProfile: patient, peerAddress: 203.0.113.201");
+        awaitRoute();
+        bgp.await(1L, frr::bfdSessionsUp);
+    }
+
+    @Test
+    void thePasswordFollowsItsSecret() {
+        frr.start();
+        bgp.objects.secret("password", BASIC_AUTH, "first-s3cret");
+        bgp.objects.peer(frr, "passwordSecret: {name: password}, " + ONLY_NODE_A);
+        awaitEvent("a password is set here, but the router has none");
+        frr.configure("neighbor nodes password second-s3cret");
+        awaitEvent("the password probably differs");
+        bgp.objects.secret("password", BASIC_AUTH, "second-s3cret");
+        awaitRoute();
+        assertFalse(bgp.speaker(node).process().logTail(1000).contains("s3cret"));
+    }
+
+    @Test
+    void eachObstacleIsNamedWithWhatToChange() {
+        peer("myASN: 64512, peerASN: 65001, peerAddress: " + frr.address());
+        awaitEvent("the port " + frr.address() + ":179 is closed");
+        frr.start();
+        awaitEvent("peerASN is 65001, but the router says that its ASN is 64513");
+        peer("myASN: 65002, peerASN: 64513, peerAddress: " + frr.address());
+        bgp.awaitText(
+                "the router expects another ASN than 65002",
+                () -> bgp.objects.list("BGPSessionState").toString());
+        bgp.objects.peer(frr, ONLY_NODE_A);
+        awaitRoute();
+        bgp.await(
+                false,
+                () -> bgp.objects.list("BGPSessionState").stream()
+                        .anyMatch(one -> one.getMetadata().getAnnotations().containsKey("metallb.io/reason")));
+    }
+
+    @Test
+    void moreThanTheRouterTakesAndItsRestart() {
+        Bird bird = new Bird(bgp.lab, frr.host());
+        bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
+        bgp.objects.peer(frr, ONLY_NODE_A);
+        // With an End-of-RIB behind the route too many, BIRD resets the connection before its NOTIFICATION is out.
+        bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
+        bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
+        awaitEvent("the router takes fewer prefixes than the 2 that this node sends");
+        bgp.objects.delete("BGPAdvertisement", "more");
+        bird.kill();
+        bird.start();
+        bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
+        bird.kill();
+    }
+
+    @Test
+    void theSessionOfAnotherProgramIsLeftAlone() {
+        frr.start();
+        Bird other = new Bird(bgp.lab, node.host());
+        other.start(_ -> "router id ROUTER_ID; protocol device {} protocol bgp { local as 64512; neighbor "
+                + frr.address() + " as 64513; connect delay time 1; ipv4 { import none; export none; }; }");
+        bgp.awaitText("Established", () -> other.birdc("show protocols"));
+        bgp.objects.peer(frr, ONLY_NODE_A);
+        awaitEvent("SessionExists");
+        assertTrue(other.birdc("show protocols").contains("Established"));
+        other.kill();
+        awaitRoute();
+    }
+
+    @Test
+    void whatIsMissingMakesJustItsNodeInvalidUntilItIsThere() {
+        frr.start();
+        for (int madeAnew = 0; madeAnew < 2; madeAnew++) {
+            bgp.objects.secret("late", "Opaque", "''");
+            bgp.objects.peer(frr, ONLY_NODE_A);
+            bgp.objects.apply(
+                    "BGPPeer",
+                    "late",
+                    ASNS + "peerPort: 180, bfdProfile: late, passwordSecret: {name: late}, peerAddress: "
+                            + frr.address() + ", " + ONLY_NODE_A);
+            bgp.objects.apply("BGPAdvertisement", "late", "communities: [late], " + ONLY_NODE_A);
+            for (String field : List.of("spec.bfdProfile", "spec.passwordSecret", "spec.communities")) {
+                bgp.awaitText(
+                        field,
+                        () -> bgp.statuses("ConfigurationState", "errorSummary").toString());
+            }
+            assertEquals(List.of("speaker-node-a"), invalid());
+            awaitRoute();
+
+            bgp.objects.delete("Secret", "late");
+            bgp.objects.secret("late", BASIC_AUTH, "s3cret");
+            bgp.objects.apply("BFDProfile", "late", "passiveMode: true");
+            bgp.objects.apply("Community", "late", "communities: [{name: late, value: '1:1'}]");
+            bgp.await(List.of(), this::invalid);
+            List.of("BGPPeer", "BGPAdvertisement", "Secret", "BFDProfile", "Community")
+                    .forEach(kind -> bgp.objects.delete(kind, "late"));
+        }
+    }
+
+    private List<String> invalid() {
+        return bgp.objects.list("ConfigurationState").stream()
+                .filter(one -> "Invalid".equals(one.get("status", "result")))
+                .map(one -> one.getMetadata().getName())
+                .toList();
+    }
+
+    private void peer(String spec) {
+        bgp.objects.apply("BGPPeer", frr.toString(), spec + ", connectTime: 1s, " + ONLY_NODE_A);
+    }
+
+    private void awaitRoute() {
+        bgp.await(Set.of(node.addresses().v4()), () -> frr.nextHops(PREFIX));
+    }
+
+    private void awaitEvent(String part) {
+        bgp.awaitText(part, () -> bgp.events(frr.toString()));
+    }
+}

@@ -1,0 +1,138 @@
+package dev.metallbj.lab.router;
+
+import static dev.metallbj.lab.router.BgpManifests.IP;
+import static dev.metallbj.lab.router.BgpManifests.PORT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** What clients behind FRR and behind BIRD notice, spread over three nodes by ECMP, when speakers and nodes come and go. */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BgpTrafficIT {
+    private static final Set<String> ALL = Set.of("node-a", "node-b", "node-c");
+    private static final Set<String> OTHERS = Set.of("node-b", "node-c");
+
+    /** Long, because the machine is shared; {@code make bench} has the short ones. */
+    private static final Duration DETECTION = Duration.ofSeconds(3);
+
+    @AutoClose
+    private BgpLab bgp;
+
+    private Frr frr;
+    private Bird bird;
+    private List<RoutedClient> clients;
+    private Node node;
+
+    @BeforeAll
+    void start() {
+        bgp = new BgpLab(Lab.builder().withoutGossip());
+        node = bgp.lab.node("node-a");
+        frr = new Frr(bgp.lab, bgp.host("frr"));
+        bird = new Bird(bgp.lab, bgp.host("bird"));
+        clients = List.of(new RoutedClient(bgp.lab, frr, 1), new RoutedClient(bgp.lab, bird, 2));
+        frr.start();
+        bird.start();
+        bgp.objects.apply("BFDProfile", "bfd", "receiveInterval: 1000, transmitInterval: 300, detectMultiplier: 10");
+        List.of(frr, bird).forEach(router -> bgp.objects.peer(router, "bfdProfile: bfd, enableGracefulRestart: true"));
+        bgp.startPrograms();
+    }
+
+    @BeforeEach
+    void allNodesServe() {
+        awaitServedBy(ALL);
+        bgp.await(List.of(3L, 3L), () -> List.of(frr.bfdSessionsUp(), bird.bfdSessionsUp()));
+    }
+
+    @Test
+    @Order(1)
+    void aCordonedNodeIsUsedLast() {
+        during(() -> {
+                    node.setUnschedulable(true);
+                    awaitServedBy(OTHERS);
+                    assertEquals(BgpLab.addresses(bgp.lab.nodes()), frr.nextHops(BgpLab.PREFIX));
+                    node.setUnschedulable(false);
+                })
+                .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
+    }
+
+    @Test
+    @Order(2)
+    void nothingMovesWhileASpeakerIsReplaced() {
+        during(() -> {
+                    node.endSpeakerPod(bgp.lab.namespace());
+                    Await.pause(Duration.ofSeconds(1)); // as long as a kubelet takes
+                    assertEquals(0, bgp.speaker(node).stop());
+                    Await.pause(DETECTION.plusSeconds(1));
+                    Program next = bgp.startSpeaker(node);
+                    next.awaitReady(BgpLab.PATIENCE);
+                    for (Router router : List.of(frr, bird)) {
+                        bgp.awaitText(
+                                "metallb_bfd_session_up{peer=\"" + router.address() + "\"} 1",
+                                () -> next.metrics().text());
+                        bgp.awaitText(
+                                "metallb_bgp_session_up{peer=\"" + router.address() + ":179\"} 1",
+                                () -> next.metrics().text());
+                    }
+                    Await.pause(Duration.ofSeconds(1));
+                })
+                .forEach(seen -> assertEquals(List.of(0, 0), List.of(seen.lost(), seen.moved()), seen::toString));
+    }
+
+    @Test
+    @Order(3)
+    void bfdFindsADeadNodeLongBeforeTheHoldTime() {
+        during(() -> {
+                    node.host().unplug();
+                    List.of(frr, bird)
+                            .forEach(router -> bgp.await(
+                                    2, () -> router.routes(BgpLab.PREFIX).size()));
+                })
+                .forEach(seen -> assertTrue(
+                        seen.lost() > 0 && seen.outage().compareTo(DETECTION.multipliedBy(3)) < 0, seen::toString));
+        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD found the path dead"), BgpLab.PATIENCE);
+        node.host().plugIn();
+    }
+
+    @Test
+    @Order(4)
+    void aNodeMayBeSwitchedOffAsSoonAsItsSpeakerHasEnded() {
+        during(() -> {
+                    assertEquals(0, bgp.speaker(node).stop());
+                    node.host().unplug();
+                    awaitServedBy(OTHERS);
+                })
+                .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
+        assertFalse(bgp.events("dns").contains("L2Advertisement"), "a Service that BGP announces needs none");
+    }
+
+    private List<RoutedClient.Seen> during(Runnable action) {
+        List<RoutedClient.Seen> seen = new ArrayList<>();
+        seen.add(clients.getFirst()
+                .during(IP, PORT, () -> seen.add(clients.getLast().during(IP, PORT, action))));
+        return seen;
+    }
+
+    private void awaitServedBy(Set<String> nodes) {
+        clients.forEach(client -> bgp.await(nodes, () -> client.nodes(IP, PORT)));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.metallbj.lab.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.metrics.ClientMetrics;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.report.StatusPatch;
+import dev.metallbj.speaker.announce.Inbox;
+import dev.metallbj.speaker.kubernetes.ClusterCaches;
+import dev.metallbj.speaker.kubernetes.ClusterCaches.Scope;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** The controller counts addresses in the status of pools all the time; speakers must not decide about all Services for that. */
+class PoolStatusIT {
+    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final String NAMESPACE = "default";
+    private static final String POOL = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: main}
+            spec: {addresses: [ADDRESSES]}
+            """;
+
+    @Test
+    void aSpeakerReadsPoolsAgainWhenTheirSpecChangesAndNotTheirStatus() {
+        try (ApiServer server = ApiServer.builder().startOnLoopback()) {
+            server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
+            server.manifests().applyText(POOL, NAMESPACE, Map.of("ADDRESSES", "192.0.2.0/28"));
+            Metrics metrics = new Metrics();
+            AtomicInteger read = new AtomicInteger();
+            Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
+            try (KubernetesClient client = Clients.connect(config, "metallb-test");
+                    EventRecorder events =
+                            new EventRecorder(client, "metallb-test", "node-a", metrics, Clock.systemUTC());
+                    ClusterCaches caches = new ClusterCaches(
+                            client,
+                            new Scope(NAMESPACE, "", Optional.empty(), "node-1", ""),
+                            new Inbox(),
+                            new ClientMetrics(metrics),
+                            events)) {
+                caches.onConfig(_ -> read.incrementAndGet());
+                caches.start();
+                assertTrue(Await.until(SOON, caches::isRead));
+                assertEquals(1, caches.config().pools().size());
+                int before = read.get();
+
+                double updates = updates(metrics);
+                StatusPatch.write(
+                        server.client(), IPAddressPool.class, pool(server), IPAddressPool.Status.of(1, 0, 15, 0));
+                assertTrue(Await.until(SOON, () -> updates(metrics) > updates));
+                assertEquals(16, caches.config().pools().getFirst().size());
+                assertEquals(before, read.get());
+
+                server.manifests().applyText(POOL, NAMESPACE, Map.of("ADDRESSES", "192.0.2.0/27"));
+                assertTrue(Await.until(
+                        SOON, () -> caches.config().pools().getFirst().size() == 32));
+                assertEquals(before + 1, read.get());
+            }
+        }
+    }
+
+    private static IPAddressPool pool(ApiServer server) {
+        return server.client()
+                .resources(IPAddressPool.class)
+                .inNamespace(NAMESPACE)
+                .withName("main")
+                .get();
+    }
+
+    private static double updates(Metrics metrics) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        try {
+            metrics.writeTo(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("metallb_k8s_client_updates_total "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
+                .sum();
+    }
+}
