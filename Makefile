@@ -77,14 +77,14 @@ advisories: bill ## write the known advisories about what is in the image into t
 	@$(LAB_JAVA) dev.metallbj.lab.advisories.Advisories target/release/files/ADVISORIES.md target/sbom/libraries.cdx.json $(wildcard target/release/files/*.cdx.json)
 	@release/sum.sh target/release/files/ADVISORIES.md
 
-crds: setup ## generate crds/manifests and the tables of docs/configuration.md from the Java classes
+crds: setup ## generate crds/manifests and the tables of docs/reference/configuration.md from the Java classes
 	@$(MVN) -q -pl crds test-compile exec:exec@manifests
 	@cp crds/manifests/*.yaml helm/metallb/files/crds/
 
 chart: dist ## regenerate the chart's README and CRDs, and deploy/ (plain manifests)
 	@$(LAB_JAVA) dev.metallbj.lab.chart.ChartFiles
 
-bench: dist apiserver routers ## measure the figures of docs/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
+bench: dist apiserver routers ## measure the figures of docs/reference/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
 	@lab/setup/packages.sh image
 	@image/build.sh --programs
 	@$(LAB_JAVA) -Dmetallb.dist='$(CURDIR)/target/image/installed/programs' dev.metallbj.lab.bench.Bench $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)
@@ -95,9 +95,9 @@ bench-quick: ## measure a selection of the figures with few samples, 5 minutes
 fuzz: setup ## run the seeded fuzz tests with two million inputs each
 	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dsurefire.failIfNoSpecifiedTests=false -Dfuzz.inputs=2000000
 
-simulation: setup ## simulate gossip in virtual time for the tables of docs/protocol.md (ONLY=name,name; DOCS=1 publishes them)
+simulation: setup ## simulate gossip in virtual time for the tables of docs/development/gossip.md (ONLY=name,name; DOCS=1 publishes them)
 	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
-		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/protocol.md,-) $(subst $(comma), ,$(ONLY))'
+		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
 
 chart-repo: ## package the chart and an index into target/chart-repo (IMAGE=registry.example/you/metallb-java:TAG becomes its default, for PROCESSORS="amd64 arm64" only)
 	@lab/helm/repository.sh target/chart-repo '$(IMAGE)'

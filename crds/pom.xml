@@ -54,7 +54,7 @@
                 <classpath/>
                 <argument>dev.metallbj.crd.manifest.ManifestGenerator</argument>
                 <argument>${project.basedir}/manifests</argument>
-                <argument>${project.basedir}/../docs/configuration.md</argument>
+                <argument>${project.basedir}/../docs/reference/configuration.md</argument>
               </arguments>
             </configuration>
           </execution>

@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** The rules of docs/architecture.md that a compiler does not check: what is pure stays pure, and dependencies go one way. */
+/** The rules of docs/development/architecture.md that a compiler does not check: what is pure stays pure, and dependencies go one way. */
 @AnalyzeClasses(packages = "dev.metallbj", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     /** No I/O, no clock, no random numbers, no threads, no log: what happens depends on the arguments alone. */

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What comments, messages and pages cite is in the repository: rules of docs/behaviour.md by their numbers, pages, and headings of pages. */
+/** What comments, messages and pages cite is in the repository: rules of docs/development/behaviour.md by their numbers, pages, and headings of pages. */
 class CitationsTest {
-    private static final String RULES = "docs/behaviour.md";
+    private static final String RULES = "docs/development/behaviour.md";
 
     /** Read as one text, because a citation may go on in the next line of a comment. */
     private static final Pattern LINE_END = Pattern.compile("\\s*\\n\\s*(?:\\*(?!/)|//|#)?\\s*");

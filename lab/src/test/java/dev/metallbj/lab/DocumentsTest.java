@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * <p>With {@code -Ddocs.update=true} the tables of flags are written anew.
  */
 class DocumentsTest {
-    private static final String PAGE = "docs/operations.md";
+    private static final String PAGE = "docs/reference/operations.md";
     private static final String END = "<!-- end -->";
 
     /** Besides those in docs. */

@@ -9,7 +9,7 @@ import java.util.Set;
  * methods here leave requests for it, from any thread, and never block, except {@link #awaitLeft} and {@link #close}.
  *
  * <p>A port that cannot be opened, a wrong key, whatever a peer sends: nothing of it is thrown here. The {@link Delegate} is told, and the agent
- * keeps running. Source: docs/protocol.md.
+ * keeps running. Source: docs/development/gossip.md.
  */
 public final class MemberlistAgent implements AutoCloseable {
     private static final long CLOSE_MILLIS = 1_000;

@@ -6,7 +6,7 @@
  * and their deadlines, the membership, and what is published of it. One thread, "gossip", does everything; others only leave requests. After a pause it
  * reads its sockets before its timers fire. All that a peer can make it hold is bounded, see {@link dev.metallbj.memberlist.Bounds}. Times inside are
  * those of {@link dev.metallbj.memberlist.LoopClock}. Must not know: the application, and what a change of the group means to it. Source:
- * docs/protocol.md.
+ * docs/development/gossip.md.
  */
 @NullMarked
 package dev.metallbj.memberlist;

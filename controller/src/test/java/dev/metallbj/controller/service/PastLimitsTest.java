@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What users are told past the limits of docs/operations.md, and that it has room where it is told. */
+/** What users are told past the limits of docs/reference/operations.md, and that it has room where it is told. */
 class PastLimitsTest {
     private static final int POOLS = 1_000;
 

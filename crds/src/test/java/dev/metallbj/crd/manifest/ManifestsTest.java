@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** What stands in {@code crds/manifests} is what the classes say. */
 class ManifestsTest {
     private static final Path FOLDER = Path.of("manifests");
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final String ADVICE =
             "crds/manifests is not what the classes in dev.metallbj.crd say; run: make crds";
 
@@ -40,7 +40,7 @@ class ManifestsTest {
         assertEquals(
                 ReferencePage.update(page, ManifestGenerator.generate()),
                 page,
-                "docs/configuration.md is not what the classes in dev.metallbj.crd say; run: make crds");
+                "docs/reference/configuration.md is not what the classes in dev.metallbj.crd say; run: make crds");
         assertTrue(page.contains("| `spec.addresses` | list of texts, required |"), "has tables");
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The tables of {@code docs/configuration.md}: every field of every kind, from the definitions that {@link ManifestGenerator} makes. A
+ * The tables of {@code docs/reference/configuration.md}: every field of every kind, from the definitions that {@link ManifestGenerator} makes. A
  * page has a place {@code <!-- fields PLURAL.metallb.io -->} to {@code <!-- end -->} for each; the selectors, which are everywhere, have one place.
  */
 final class ReferencePage {
@@ -124,7 +124,7 @@ final class ReferencePage {
         int begin = page.indexOf(mark);
         int end = page.indexOf(END, begin + mark.length());
         if (begin < 0 || end < 0) {
-            throw new IllegalStateException("docs/configuration.md has no place " + mark.strip() + " ... " + END);
+            throw new IllegalStateException("docs/reference/configuration.md has no place " + mark.strip() + " ... " + END);
         }
         return page.substring(0, begin + mark.length())
                 + "\n| field | type | default | meaning |\n|---|---|---|---|\n"

@@ -192,13 +192,13 @@ public final class Bench {
 
     private void publish(Machine machine, Instant begin) throws IOException {
         Path json = ProjectFiles.get("lab/bench/bench.json");
-        Path page = ProjectFiles.get("docs/performance.md");
+        Path page = ProjectFiles.get("docs/reference/performance.md");
         List<FigureResult> whole = results.stream()
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
         JsonReport.write(json, machine, options.effort(), begin, whole);
         Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
-        System.out.println("published: lab/bench/bench.json, docs/performance.md");
+        System.out.println("published: lab/bench/bench.json, docs/reference/performance.md");
     }
 
     private int summary() {

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Everything that was measured, for programs to compare. Each figure says when, how thoroughly and on what machine. The format:
- * docs/developing.md, "The format of bench.json".
+ * docs/development/building.md, "The format of bench.json".
  */
 final class JsonReport {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

@@ -13,7 +13,7 @@ import java.util.List;
  */
 record Options(Effort effort, List<String> only, boolean docs) {
     static final String USAGE =
-            "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, docs/performance.md";
+            "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, docs/reference/performance.md";
 
     /**
      * Reads it.

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The tables in {@code docs/performance.md}: each stands between {@code <!-- bench NAME -->} and {@code <!-- end -->} and is made from the
+ * The tables in {@code docs/reference/performance.md}: each stands between {@code <!-- bench NAME -->} and {@code <!-- end -->} and is made from the
  * published figure of that name; the rest of the page is written by people. {@code <!-- bench NAME | COLUMN | COLUMN -->} shows these columns
  * only. A figure without a place is in the JSON alone.
  */

@@ -74,7 +74,7 @@ class PerformancePageTest {
     /** With {@code -Ddocs.update=true} the tables are written anew from the numbers, without a measurement. */
     @Test
     void thePublishedPageShowsThePublishedNumbers() throws IOException {
-        Path file = ProjectFiles.get("docs/performance.md");
+        Path file = ProjectFiles.get("docs/reference/performance.md");
         String page = Files.readString(file);
         String wanted = PerformancePage.update(page, JsonReport.read(ProjectFiles.get(NUMBERS)));
         if (Boolean.getBoolean("docs.update")) {
@@ -86,7 +86,7 @@ class PerformancePageTest {
 
     @Test
     void everyFigureIsPublishedAndNamedOnThePage() throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/performance.md"));
+        String page = Files.readString(ProjectFiles.get("docs/reference/performance.md"));
         Set<String> published = JsonReport.read(ProjectFiles.get(NUMBERS)).stream()
                 .map(PublishedFigure::name)
                 .collect(Collectors.toSet());
@@ -103,7 +103,7 @@ class PerformancePageTest {
     /** The page says of some figures what holds, and not by how much. */
     @Test
     void whatIsSaidToHoldWasHeld() throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/performance.md"));
+        String page = Files.readString(ProjectFiles.get("docs/reference/performance.md"));
         int begin = page.indexOf("<!-- held -->");
         List<String> names = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
                 .matcher(page.substring(begin, page.indexOf("<!-- end -->", begin)))

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * From MetalLB's manifests to this project and back, by the commands of docs/migration.md. Each test begins with MetalLB installed, and all have the same
+ * From MetalLB's manifests to this project and back, by the commands of docs/guides/migration.md. Each test begins with MetalLB installed, and all have the same
  * objects of users, which outlive all that is done here.
  */
 class ChangeOverIT {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The commands of docs/migration.md, run as they stand there, with the files that the page speaks of around them. The chart comes from the project's folder
+ * The commands of docs/guides/migration.md, run as they stand there, with the files that the page speaks of around them. The chart comes from the project's folder
  * {@code helm}, not from a registry, and what waits for Pods is left out, because nothing runs any here.
  */
 final class DocumentedCommands {
@@ -78,7 +78,7 @@ final class DocumentedCommands {
 
     private static String block(String mark, String language) {
         try {
-            String page = Files.readString(ProjectFiles.get("docs/migration.md"));
+            String page = Files.readString(ProjectFiles.get("docs/guides/migration.md"));
             String begin = "<!-- tested: " + mark + " -->\n```" + language + "\n";
             int start = page.indexOf(begin);
             assertTrue(start >= 0, begin);

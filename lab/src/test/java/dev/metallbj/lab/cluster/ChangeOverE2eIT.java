@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The ways of docs/migration.md under traffic: a client that knows the address loses no request, and one of them keeps nobody waiting. */
+/** The ways of docs/guides/migration.md under traffic: a client that knows the address loses no request, and one of them keeps nobody waiting. */
 @NeedsCluster
 class ChangeOverE2eIT {
     /** Questions on a busy machine go without an answer for a moment whoever is asked. */

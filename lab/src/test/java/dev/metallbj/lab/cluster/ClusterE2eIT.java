@@ -104,7 +104,7 @@ class ClusterE2eIT {
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
     }
 
-    /** Both programs are replaced, by others without limits; those within limits hand over slowly (docs/performance.md, "Planned moves"). */
+    /** Both programs are replaced, by others without limits; those within limits hand over slowly (docs/reference/performance.md, "Planned moves"). */
     @Test
     @Order(3)
     void anUpgradeLosesNoRequestAndBreaksNoConnection() {

@@ -298,7 +298,7 @@ class HomesIT {
 
     /** The command of the page that begins so. */
     private static String documented(String begin) throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/layer2.md"));
+        String page = Files.readString(ProjectFiles.get("docs/concepts/layer2.md"));
         int start = page.indexOf("`kubectl " + begin) + 1;
         assertTrue(start > 0, begin);
         return page.substring(start, page.indexOf('`', start));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/backup.md, run as they stand there: from one API server to another one that is empty. */
+/** The commands of docs/guides/backup.md, run as they stand there: from one API server to another one that is empty. */
 class BackupIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SYSTEM = "metallb-system";
@@ -86,7 +86,7 @@ class BackupIT {
 
     /** The block of commands that follows a mark of the page. */
     private static String script(String part) throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/backup.md"));
+        String page = Files.readString(ProjectFiles.get("docs/guides/backup.md"));
         String mark = "<!-- tested: " + part + " -->\n```\n";
         int begin = page.indexOf(mark);
         assertTrue(begin >= 0, mark);

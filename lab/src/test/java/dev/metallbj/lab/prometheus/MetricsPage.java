@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The tables of docs/metrics.md. Immutable. */
+/** The tables of docs/reference/metrics.md. Immutable. */
 final class MetricsPage {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9_]+)` \\| (\\w+) \\| (.*) \\| (.+) \\|$");
     private static final Pattern LABEL = Pattern.compile("([a-zA-Z_]+)=\"");
@@ -32,7 +32,7 @@ final class MetricsPage {
     static MetricsPage read() {
         try {
             SortedMap<String, Row> rows = new TreeMap<>();
-            Matcher row = ROW.matcher(Files.readString(ProjectFiles.get("docs/metrics.md")));
+            Matcher row = ROW.matcher(Files.readString(ProjectFiles.get("docs/reference/metrics.md")));
             while (row.find()) {
                 SortedSet<String> labels = new TreeSet<>();
                 if (!row.group(3).isBlank()) {

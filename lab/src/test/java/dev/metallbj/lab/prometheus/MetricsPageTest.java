@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/metrics.md has every series that the sources declare, also those that show themselves rarely, and no other. */
+/** docs/reference/metrics.md has every series that the sources declare, also those that show themselves rarely, and no other. */
 class MetricsPageTest {
     // Where one is declared: metrics.counter("name", "help", ...), on one line or several.
     private static final Pattern DECLARED = Pattern.compile(

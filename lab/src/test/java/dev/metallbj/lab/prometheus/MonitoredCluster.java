@@ -35,9 +35,9 @@ final class MonitoredCluster {
         }
     }
 
-    /** Applies the manifest of docs/prometheus.md that lets Prometheus get metrics over HTTPS. */
+    /** Applies the manifest of docs/guides/monitoring.md that lets Prometheus get metrics over HTTPS. */
     void applyDocumentedRights() throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/prometheus.md"));
+        String page = Files.readString(ProjectFiles.get("docs/guides/monitoring.md"));
         int at = page.indexOf("nonResourceURLs");
         int begin = page.lastIndexOf("```yaml\n", at) + "```yaml\n".length();
         apply(page.substring(begin, page.indexOf("```", at)));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Makes the tables of docs/protocol.md.
+ * Makes the tables of docs/development/gossip.md.
  *
  * <p>{@code make simulation} prints them, {@code DOCS=1} puts them into the page, between the comments "simulation NAME" and "end".
  */

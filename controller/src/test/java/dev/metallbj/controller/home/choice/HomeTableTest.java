@@ -30,12 +30,12 @@ class HomeTableTest {
     private final HomeTable table = new HomeTable();
 
     /**
-     * The table of docs/performance.md: the largest share of one node with homes, and when the hash of the election decides alone. The addresses of a node that fails go by the hash
+     * The table of docs/reference/performance.md: the largest share of one node with homes, and when the hash of the election decides alone. The addresses of a node that fails go by the hash
      * in both cases; with homes they stay there.
      */
     @Test
     void addressesAreSpreadAsEvenlyAsCanBe() throws Exception {
-        String page = Files.readString(Path.of("../docs/performance.md"));
+        String page = Files.readString(Path.of("../docs/reference/performance.md"));
         for (int count : new int[] {3, 10, 100}) {
             List<String> nodes = nodes(count);
             List<String> left = nodes.subList(1, count);
@@ -54,7 +54,7 @@ class HomeTableTest {
             assertEquals(Math.ceilDiv(ADDRESSES, count), largest(homes));
             String row = "| %1$d | %2$d / %3$d | %4$d / %5$d | %4$d / %3$d |"
                     .formatted(count, largest(homes), largest(hashed), largest(newHomes), largest(hashedAnew));
-            assertTrue(page.contains(row), "docs/performance.md lacks " + row);
+            assertTrue(page.contains(row), "docs/reference/performance.md lacks " + row);
         }
     }
 

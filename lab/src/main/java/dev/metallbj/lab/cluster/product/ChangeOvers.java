@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The ways from MetalLB to this project by the commands of docs/migration.md, while a client uses the Service all the time. MetalLB's objects are there as
+ * The ways from MetalLB to this project by the commands of docs/guides/migration.md, while a client uses the Service all the time. MetalLB's objects are there as
  * its chart or its manifests lay them out; the programs in them are this project's, which gossip and answer in the same manner, though its controller
  * knows the Lease. Each way begins and ends without either installed. One thread.
  */
@@ -130,14 +130,14 @@ public final class ChangeOvers {
     /** What stands on the page below a mark, with the chart of the project's folder in place of the published one. */
     private static String block(String mark) {
         try {
-            String page = Files.readString(ProjectFiles.get("docs/migration.md"));
+            String page = Files.readString(ProjectFiles.get("docs/guides/migration.md"));
             int start = page.indexOf("<!-- tested: " + mark + " -->");
-            Check.that(start >= 0, "a block \"" + mark + "\" in docs/migration.md", "none");
+            Check.that(start >= 0, "a block \"" + mark + "\" in docs/guides/migration.md", "none");
             int begin = page.indexOf('\n', page.indexOf("```", start)) + 1;
             return page.substring(begin, page.indexOf("\n```", begin))
                     .replaceAll("oci://\\S+/metallb\\b", "helm/metallb");
         } catch (IOException e) {
-            throw new UncheckedIOException("docs/migration.md", e);
+            throw new UncheckedIOException("docs/guides/migration.md", e);
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Owns the connections to the API server: HTTP/1.1 (RFC 9112) over TLS below the fabric8 client (docs/adr/0026).
+ * Owns the connections to the API server: HTTP/1.1 (RFC 9112) over TLS below the fabric8 client (docs/development/adr/0026).
  *
  * <p>An edge. Thread: one loop for each client, {@code kubernetes-http}. Must not know what is requested, or what a response means.
  */

@@ -14,7 +14,7 @@ import java.util.Locale;
 
 /** The series about takeovers, what is asked on the wire before them, and what comes of it (behaviour 7). For the announcer's loop thread. */
 public final class WireMetrics {
-    /** Dense where failovers are when nothing else is wrong (docs/performance.md, "Failover"). */
+    /** Dense where failovers are when nothing else is wrong (docs/reference/performance.md, "Failover"). */
     private static final List<Duration> FAILOVER_BOUNDS = List.of(
             Duration.ofMillis(200),
             Duration.ofMillis(300),
