@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.metallbj</groupId>
     <artifactId>metallb-java</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>metallb-runtime</artifactId>
   <description>What both programs need and is nobody's core: command line, logs, metrics, Kubernetes client.</description>
