@@ -1,4 +1,5 @@
-# Uses no cache: what earlier runs left behind is in no release.
+# Uses no cache, so that nothing from an earlier run can get into a release. It also uses only GitHub's
+# own actions: without micromamba, Go compiles the test tools from modules with pinned checksums.
 name: release
 
 on:
@@ -25,7 +26,7 @@ jobs:
             echo "::error title=No registry::Set the variable REGISTRY to the name of a container registry: Settings, Secrets and variables, Actions, Variables. Then re-run this workflow."
             exit 1
           fi
-          # Without a path it is the owner's.
+          # A registry without a path gets the repository owner's name as its path.
           [[ $REGISTRY == */* ]] || REGISTRY=$REGISTRY/${GITHUB_REPOSITORY_OWNER,,}
           echo "name=$REGISTRY" >>"$GITHUB_OUTPUT"
 
@@ -40,7 +41,8 @@ jobs:
       contents: read
     container:
       image: golang:1.25-bookworm
-      options: --privileged --init
+      # test.yml explains these options.
+      options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
@@ -56,15 +58,19 @@ jobs:
   publish:
     needs: [registry, image]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # `make release` first runs `make test-release`, which compiles Kubernetes and starts clusters.
+    timeout-minutes: 120
     permissions:
       contents: read
       packages: write
     container:
       image: golang:1.25-bookworm
-      options: --privileged --init
+      options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v6
+        with:
+          # `make test-release` builds an earlier release from its commit.
+          fetch-depth: 0
       - uses: ./.github/actions/prepare
       - uses: actions/download-artifact@v7
         with:
@@ -88,7 +94,7 @@ jobs:
             target/release/pushed
           if-no-files-found: error
 
-  # Runs nothing of the project, because it may sign in the repository's name.
+  # This job may sign attestations for the repository, so it runs none of the project's code.
   release:
     needs: publish
     runs-on: ubuntu-24.04
@@ -100,7 +106,7 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: release
-      - name: Write what was pushed as sha256sum would
+      - name: Convert the pushed digests to sha256sum format
         run: awk '{ sub("sha256:", "", $2); print $2 "  " $1 }' pushed | tee pushed.sha256
       - uses: actions/attest@v4
         with:

@@ -16,19 +16,29 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    # Debian, as the Makefile expects it. Network namespaces need the privilege, and killed programs somebody who buries them.
     container:
+      # The Makefile installs missing packages on Debian only.
       image: golang:1.25-bookworm
-      options: --privileged --init
+      # --privileged: the tests create namespaces, cgroups and mounts.
+      # --init: reaps the orphans of killed processes.
+      # --volume: the test clusters run containerd in /tmp, which must not be on the container's overlayfs.
+      options: --privileged --init --volume /tmp
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The upgrade tests and the API check build earlier releases from their commits.
+          fetch-depth: 0
       - uses: ./.github/actions/prepare
+      # With micromamba on the PATH, the build downloads Kubernetes, etcd and Helm instead of compiling them.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - uses: actions/cache@v5
         with:
-          # Java looks up root's home in /etc/passwd; HOME is another one here.
+          # Maven takes the home directory from /etc/passwd, while the scripts use HOME, which is /github/home.
           path: |
             /root/.m2/repository
             ~/.cache/metallb-java
-          key: ${{ runner.arch }}-${{ hashFiles('**/pom.xml', 'lab/**/go.sum', 'lab/**/build.sh') }}
+          key: ${{ runner.arch }}-${{ hashFiles('**/pom.xml', 'lab/**/go.sum', 'lab/**/*.sh') }}
           restore-keys: ${{ runner.arch }}-
       - run: .ci/run

@@ -1,10 +1,10 @@
 name: prepare
-description: What the Makefile needs and a container with Go has not.
+description: Installs Maven and JDK 25, which the golang container image lacks.
 runs:
   using: composite
   steps:
     - shell: bash
-      # The checkout belongs to the runner's user; git, and Go with it, would refuse it to root.
+      # The runner's user owns the checkout and the job runs as root, so Git must be configured to trust the directory.
       run: |
         git config --global --add safe.directory "$PWD"
         apt-get update -qq
