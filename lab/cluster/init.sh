@@ -12,10 +12,7 @@
 set -euo pipefail
 cd "$NODE_FOLDER"
 
-# The host's files are seen, but nothing that a node writes leaves its folder.
-mount_filesystems() {
-  mount --make-rprivate /
-  mount -t sysfs sysfs /sys
+mount_cgroup_v1() {
   mount -t tmpfs -o mode=755 cgroups /sys/fs/cgroup
   local controllers name
   while IFS=: read -r _ controllers _; do
@@ -27,6 +24,20 @@ mount_filesystems() {
     mkdir "/sys/fs/cgroup/$name"
     mount -t cgroup -o "$controllers" cgroup "/sys/fs/cgroup/$name"
   done </proc/self/cgroup
+}
+
+mount_cgroup_v2() {
+  mount -t cgroup2 cgroup2 /sys/fs/cgroup
+  sed -E 's/[^ ]+/+&/g' /sys/fs/cgroup/cgroup.controllers >/sys/fs/cgroup/cgroup.subtree_control
+}
+
+# The host's files are seen, but nothing that a node writes leaves its folder.
+mount_filesystems() {
+  local mount_cgroups=mount_cgroup_v1
+  [ ! -e /sys/fs/cgroup/cgroup.controllers ] || mount_cgroups=mount_cgroup_v2
+  mount --make-rprivate /
+  mount -t sysfs sysfs /sys
+  "$mount_cgroups"
   mount -t tmpfs -o mode=755 run /run
   mount -t tmpfs -o mode=755 log /var/log
   mkdir -p containerd kubelet cni

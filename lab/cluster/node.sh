@@ -3,13 +3,24 @@
 # Everything of the node ends with this process, at once: killing it is a power cut.
 #
 # NODE_NETNS     file of the node's network namespace
-# NODE_CGROUP    name of the node's group in each cgroup v1 hierarchy; they exist
+# NODE_CGROUP    name of the node's group in each cgroup hierarchy; they exist
 # and what init.sh needs
 set -euo pipefail
-for group in /sys/fs/cgroup/*/"$NODE_CGROUP"; do
-  echo $$ >"$group/cgroup.procs"
-done
+if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
+  # A v2 cgroup that enables controllers for its children cannot contain processes. So each boot gets a new cgroup as
+  # the root of its cgroup namespace, and this process moves on to a child once the namespace exists.
+  root=/sys/fs/cgroup/$NODE_CGROUP/boot-$(date +%s%N)
+  mkdir -p "$root/init"
+  echo $$ >"$root/cgroup.procs"
+  # shellcheck disable=SC2016 # the inner shell expands them
+  in_cgroup_namespace=(unshare --cgroup sh -c 'echo $$ >"$0/cgroup.procs" && exec "$@"' "$root/init")
+else
+  for group in /sys/fs/cgroup/*/"$NODE_CGROUP"; do
+    echo $$ >"$group/cgroup.procs"
+  done
+  in_cgroup_namespace=(unshare --cgroup)
+fi
 # nsenter and not "ip netns exec", which would hide /sys/fs/cgroup.
-exec nsenter --net="$NODE_NETNS" \
-  unshare --cgroup --mount --uts --ipc --pid --fork --kill-child=SIGKILL --mount-proc \
+exec "${in_cgroup_namespace[@]}" nsenter --net="$NODE_NETNS" \
+  unshare --mount --uts --ipc --pid --fork --kill-child=SIGKILL --mount-proc \
   tini-static -- "$(dirname "${BASH_SOURCE[0]}")/init.sh"

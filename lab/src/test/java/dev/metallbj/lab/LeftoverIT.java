@@ -9,6 +9,7 @@ import dev.metallbj.lab.linux.Libc;
 import dev.metallbj.lab.linux.ProcessId;
 import dev.metallbj.lab.linux.Signal;
 import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
 import java.io.BufferedReader;
@@ -133,7 +134,7 @@ class LeftoverIT {
         if (Cgroup.unavailable().isPresent()) {
             return List.of();
         }
-        try (Stream<Path> groups = Files.list(Path.of("/sys/fs/cgroup/memory"))) {
+        try (Stream<Path> groups = Files.list(CgroupHierarchy.root("memory"))) {
             return groups.filter(group -> group.getFileName().toString().startsWith("metallb-lab-" + id))
                     .toList();
         }

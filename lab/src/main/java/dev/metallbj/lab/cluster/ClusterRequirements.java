@@ -28,7 +28,8 @@ public final class ClusterRequirements {
                 .or(ClusterRequirements::programs)
                 .or(ClusterRequirements::networkPlugins)
                 .or(NodeCgroups::unavailable)
-                .or(ClusterRequirements::overlayfs);
+                .or(ClusterRequirements::overlayfs)
+                .or(ClusterRequirements::temporaryDirectory);
     }
 
     private static Optional<String> programs() {
@@ -50,6 +51,19 @@ public final class ClusterRequirements {
             return there ? Optional.empty() : Optional.of("the kernel has no overlayfs (modprobe overlay)");
         } catch (IOException e) {
             return Optional.of("/proc/filesystems cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** The nodes keep their containers' writable layers there, and overlayfs rejects a layer on another overlayfs. */
+    private static Optional<String> temporaryDirectory() {
+        Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+        try {
+            return Files.getFileStore(directory).type().equals("overlay")
+                    ? Optional.of(directory + " is on overlayfs, which containerd cannot use; mount a volume there")
+                    : Optional.empty();
+        } catch (IOException e) {
+            // The type is unknown, for example in a chroot. If it is unsuitable, containerd reports that.
+            return Optional.empty();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.cluster;
 
+import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,21 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's group in every cgroup v1 hierarchy of the machine, below which its kubelet makes those of Pods. Removed with its run, and what is
- * below them. Any thread.
+ * Creates a node's cgroup in every hierarchy of the host. The node's kubelet creates the cgroups of Pods below it. All
+ * of them are removed with the run. Any thread.
  */
 final class NodeCgroups {
-    private static final Path ROOT = Path.of("/sys/fs/cgroup");
-    private static final List<String> NEEDED = List.of("cpu", "cpuacct", "cpuset", "memory", "pids");
+    private static final List<String> V1_CONTROLLERS = List.of("cpu", "cpuacct", "cpuset", "memory", "pids");
 
     private NodeCgroups() {}
 
     /** Why nodes cannot have groups on this machine; empty if they can. */
     static Optional<String> unavailable() {
-        return NEEDED.stream()
-                .filter(controller -> !Files.isWritable(ROOT.resolve(controller).resolve("cgroup.procs")))
-                .findFirst()
-                .map(controller -> "no writable cgroup v1 hierarchy at " + ROOT.resolve(controller));
+        return CgroupHierarchy.unavailable(V1_CONTROLLERS);
     }
 
     /**
@@ -36,11 +33,13 @@ final class NodeCgroups {
     static String create(Run run, String node) {
         String name = "metallb-lab-" + run.id() + "-" + node;
         try {
-            for (Path hierarchy : hierarchies()) {
-                Path group = hierarchy.resolve(name);
-                run.records().cgroup(group);
-                Files.createDirectories(group);
-                fillCpuset(hierarchy, group);
+            if (CgroupHierarchy.isV2()) {
+                CgroupHierarchy.prepareRoot();
+                CgroupHierarchy.enableControllers(createGroup(run, CgroupHierarchy.ROOT.resolve(name)));
+            } else {
+                for (Path hierarchy : hierarchies()) {
+                    fillCpuset(hierarchy, createGroup(run, hierarchy.resolve(name)));
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the cgroups of " + node + " could not be made", e);
@@ -48,10 +47,15 @@ final class NodeCgroups {
         return name;
     }
 
+    private static Path createGroup(Run run, Path group) throws IOException {
+        run.records().cgroup(group);
+        return Files.createDirectories(group);
+    }
+
     /** Those of version 1: their groups list threads too. */
     private static List<Path> hierarchies() throws IOException {
         List<Path> hierarchies = new ArrayList<>();
-        try (var folders = Files.newDirectoryStream(ROOT, Files::isDirectory)) {
+        try (var folders = Files.newDirectoryStream(CgroupHierarchy.ROOT, Files::isDirectory)) {
             for (Path folder : folders) {
                 if (Files.exists(folder.resolve("tasks"))) {
                     hierarchies.add(folder);

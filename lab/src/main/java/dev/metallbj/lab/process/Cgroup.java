@@ -6,18 +6,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A CPU and memory limit as the kubelet sets it for a container: a group in each of the cgroup v1 hierarchies cpu, cpuacct and memory.
- * Removed with its run. Any thread.
+ * A CPU and memory limit as the kubelet sets it for a container: one cgroup with cgroup v2, or one in each of the v1
+ * hierarchies cpu, cpuacct and memory. Removed with its run. Any thread.
  */
 public final class Cgroup {
-    private static final Path ROOT = Path.of("/sys/fs/cgroup");
     private static final List<String> CONTROLLERS = List.of("cpu", "cpuacct", "memory");
     private static final long PERIOD_MICROS = 100_000; // what the kubelet uses
 
+    private final boolean v2 = CgroupHierarchy.isV2();
     private final String name;
 
     private Cgroup(String name) {
@@ -26,13 +27,7 @@ public final class Cgroup {
 
     /** Why limits cannot be set on this machine; empty if they can. */
     public static Optional<String> unavailable() {
-        for (String controller : CONTROLLERS) {
-            Path hierarchy = ROOT.resolve(controller);
-            if (!Files.isWritable(hierarchy.resolve("cgroup.procs"))) {
-                return Optional.of("no writable cgroup v1 hierarchy at " + hierarchy);
-            }
-        }
-        return Optional.empty();
+        return CgroupHierarchy.unavailable(CONTROLLERS);
     }
 
     /**
@@ -48,6 +43,7 @@ public final class Cgroup {
             throw new IllegalArgumentException("a limit is at least 10 thousandths of a CPU and one byte, not "
                     + milliCpu + " and " + memoryBytes);
         }
+        CgroupHierarchy.prepareRoot();
         Cgroup cgroup = new Cgroup("metallb-lab-" + run.id() + "-" + name);
         try {
             for (String controller : CONTROLLERS) {
@@ -55,9 +51,11 @@ public final class Cgroup {
                 // Two controllers may share one hierarchy, and then one folder.
                 Files.createDirectories(cgroup.folder(controller));
             }
-            cgroup.write("cpu", "cpu.cfs_period_us", PERIOD_MICROS);
+            if (!cgroup.v2) {
+                cgroup.write("cpu", "cpu.cfs_period_us", PERIOD_MICROS);
+            }
             cgroup.writeQuota(milliCpu);
-            cgroup.write("memory", "memory.limit_in_bytes", memoryBytes);
+            cgroup.writeMemoryLimit(memoryBytes);
         } catch (IOException e) {
             throw new UncheckedIOException("cgroup " + cgroup.name + " could not be made", e);
         }
@@ -78,43 +76,71 @@ public final class Cgroup {
     }
 
     private void writeQuota(int milliCpu) throws IOException {
-        write("cpu", "cpu.cfs_quota_us", milliCpu * PERIOD_MICROS / 1000);
+        long quotaMicros = milliCpu * PERIOD_MICROS / 1000;
+        if (v2) {
+            Files.writeString(folder("cpu").resolve("cpu.max"), quotaMicros + " " + PERIOD_MICROS);
+        } else {
+            write("cpu", "cpu.cfs_quota_us", quotaMicros);
+        }
+    }
+
+    private void writeMemoryLimit(long bytes) throws IOException {
+        Files.writeString(memoryLimitFile(), Long.toString(bytes));
+        // By default the kubelet denies swap to containers. The file exists only with cgroup v2 and swap accounting.
+        if (Files.exists(folder("memory").resolve("memory.swap.max"))) {
+            write("memory", "memory.swap.max", 0);
+        }
+    }
+
+    /** Returns the file that holds the memory limit in bytes. */
+    public Path memoryLimitFile() {
+        return folder("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
     }
 
     /** Files that a process writes its id to in order to join. */
     List<Path> processFiles() {
         return CONTROLLERS.stream()
                 .map(controller -> folder(controller).resolve("cgroup.procs"))
+                .distinct()
                 .toList();
     }
 
     /** How many of its processes the kernel has killed because the memory limit was reached. */
     public long oomKills() {
-        return line("memory", "memory.oom_control", "oom_kill ");
+        return line("memory", v2 ? "memory.events" : "memory.oom_control", "oom_kill ");
     }
 
-    /** The most that counted so far, in bytes; it stays at the limit once page cache has filled it. */
+    /**
+     * Returns the peak memory usage in bytes. It stays at the limit once the page cache has filled the cgroup. With
+     * cgroup v2 this needs Linux 5.19 or later.
+     */
     public long memoryPeak() {
-        return number("memory", "memory.max_usage_in_bytes");
+        return number("memory", v2 ? "memory.peak" : "memory.max_usage_in_bytes");
     }
 
     /** What counts now, in bytes, as {@code kubectl top} shows it: without the pages of files that nobody has used for a while. */
     public long workingSet() {
-        return number("memory", "memory.usage_in_bytes") - line("memory", "memory.stat", "total_inactive_file ");
+        return v2
+                ? number("memory", "memory.current") - line("memory", "memory.stat", "inactive_file ")
+                : number("memory", "memory.usage_in_bytes") - line("memory", "memory.stat", "total_inactive_file ");
     }
 
     /** CPU time that its processes have used so far. */
     public Duration cpuTime() {
-        return Duration.ofNanos(number("cpuacct", "cpuacct.usage"));
+        return v2
+                ? Duration.of(line("cpu", "cpu.stat", "usage_usec "), ChronoUnit.MICROS)
+                : Duration.ofNanos(number("cpuacct", "cpuacct.usage"));
     }
 
     /** For how long so far its processes were held back because the quota of a period was used up. */
     public Duration throttled() {
-        return Duration.ofNanos(line("cpu", "cpu.stat", "throttled_time "));
+        return v2
+                ? Duration.of(line("cpu", "cpu.stat", "throttled_usec "), ChronoUnit.MICROS)
+                : Duration.ofNanos(line("cpu", "cpu.stat", "throttled_time "));
     }
 
     private Path folder(String controller) {
-        return ROOT.resolve(controller).resolve(name);
+        return CgroupHierarchy.root(controller).resolve(name);
     }
 
     private void write(String controller, String file, long value) throws IOException {

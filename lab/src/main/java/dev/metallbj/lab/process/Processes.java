@@ -32,12 +32,22 @@ public final class Processes {
      * ip-netns(8) mounts a /sys of the namespace over the machine's, which hides /sys/fs/cgroup. A program that looks for its limits there,
      * as the JVM does, gets the hierarchies back. Argument: the command.
      */
-    private static final String SHOW_CGROUPS = """
+    private static final String SHOW_CGROUPS_V1 = """
             mount -t tmpfs cgroups /sys/fs/cgroup || exit 127
             for controller in cpu cpuacct cpuset memory pids; do
               mkdir /sys/fs/cgroup/$controller
               mount -t cgroup -o $controller cgroup /sys/fs/cgroup/$controller
             done
+            exec "$@"
+            """;
+
+    /**
+     * The same for cgroup v2. Arguments: the host's mount options, the command. The options must be repeated because
+     * some, such as {@code nsdelegate}, are global: a mount without them would turn them off for the whole host.
+     */
+    private static final String SHOW_CGROUPS_V2 = """
+            mount -t cgroup2 -o "$1" cgroup2 /sys/fs/cgroup || exit 127
+            shift
             exec "$@"
             """;
 
@@ -87,11 +97,17 @@ public final class Processes {
         command.namespace().ifPresent(namespace -> {
             argv.addAll(List.of("ip", "netns", "exec", namespace.name()));
             if (!cgroups.isEmpty()) {
-                argv.addAll(List.of("/bin/sh", "-c", SHOW_CGROUPS, "show-cgroups"));
+                argv.addAll(showCgroups());
             }
         });
         argv.addAll(command.argv());
         return argv;
+    }
+
+    private static List<String> showCgroups() {
+        return CgroupHierarchy.isV2()
+                ? List.of("/bin/sh", "-c", SHOW_CGROUPS_V2, "show-cgroups", CgroupHierarchy.v2MountOptions())
+                : List.of("/bin/sh", "-c", SHOW_CGROUPS_V1, "show-cgroups");
     }
 
     private static Thread follow(Command command, Process process, Path log) {

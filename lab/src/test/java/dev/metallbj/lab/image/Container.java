@@ -7,6 +7,7 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.probe.Http;
+import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.program.LogLine;
@@ -65,6 +66,8 @@ final class Container implements AutoCloseable {
         configure(json, image, namespace, spec);
         JSON.writeValue(config.toFile(), json);
         Path state = lab.run().folder().resolve("runc");
+        // Otherwise runc would switch a container's root cgroup to threaded mode, which rules out memory limits.
+        CgroupHierarchy.prepareRoot();
         Child child = lab.processes()
                 .start(Command.of(
                         spec.name,

@@ -137,11 +137,7 @@ class DataPathIT {
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
         Cgroup limits = Cgroup.create(lab.run(), "seen", 200, 64 << 20);
         Command look = Command.of(
-                        "look",
-                        List.of(
-                                "/bin/sh",
-                                "-c",
-                                "ls /sys/class/net; cat /sys/fs/cgroup/memory$(sed -n 's/.*:memory://p' /proc/self/cgroup)/memory.limit_in_bytes"))
+                        "look", List.of("/bin/sh", "-c", "ls /sys/class/net; cat " + limits.memoryLimitFile()))
                 .in(lab.nodes().getFirst().host().namespace())
                 .within(limits);
         Child child = lab.processes().start(look);

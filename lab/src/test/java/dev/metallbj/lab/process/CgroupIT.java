@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.metallbj.lab.Requirements;
+import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.run.Run;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +25,6 @@ class CgroupIT {
     @BeforeEach
     void begin() {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> System.out.println("SKIPPED CgroupIT: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
         run = Run.begin();
     }
@@ -56,11 +58,33 @@ class CgroupIT {
 
         assertEquals(0, cgroup.oomKills());
         assertTrue(cgroup.memoryPeak() > 0);
+        assertTrue(cgroup.workingSet() <= cgroup.memoryPeak());
         assertNotEquals(Duration.ZERO, cgroup.cpuTime());
         // A tenth of one CPU: the rest of the time it waited.
         assertTrue(
                 took.toMillis() > 4 * cgroup.cpuTime().toMillis(), () -> took + " for " + cgroup.cpuTime() + " of CPU");
         assertNotEquals(Duration.ZERO, cgroup.throttled());
+    }
+
+    @Test
+    void aProcessInANetworkNamespaceReadsItsLimitAndTheHostKeepsItsMountOptions() throws IOException {
+        assumeTrue(Requirements.check().isEmpty(), () -> Requirements.check().orElse(""));
+        List<String> mounts = cgroupMounts();
+        Cgroup cgroup = Cgroup.create(run, "namespace", 1000, 64 << 20);
+        Child child = new Processes(run)
+                .start(shell("cat " + cgroup.memoryLimitFile())
+                        .in(Segment.create(run).namespace())
+                        .within(cgroup));
+
+        assertEquals(0, child.awaitExit(Duration.ofSeconds(30)).orElseThrow(), () -> child.logTail(10));
+        assertEquals(Integer.toString(64 << 20), Files.readAllLines(child.log()).getLast());
+        assertEquals(mounts, cgroupMounts());
+    }
+
+    private static List<String> cgroupMounts() throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
+                .filter(line -> line.contains(" " + CgroupHierarchy.ROOT))
+                .toList();
     }
 
     @Test

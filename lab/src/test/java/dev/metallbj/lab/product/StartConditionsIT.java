@@ -65,7 +65,9 @@ class StartConditionsIT {
 
         assertEquals(CANNOT_START, child.awaitExit(PATIENCE).orElseThrow());
         assertSaid(
-                child, kind, "/memory.limit_in_bytes is " + (LEAST - (1 << 20)) + ", 63Mi; at least 64Mi are needed");
+                child,
+                kind,
+                small.memoryLimitFile() + " is " + (LEAST - (1 << 20)) + ", 63Mi; at least 64Mi are needed");
         assertEquals(0, small.oomKills());
     }
 
