@@ -3,10 +3,12 @@ package dev.metallbj.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.lab.chart.Helm;
 import dev.metallbj.lab.cluster.product.Disturbance;
 import dev.metallbj.lab.cluster.product.Disturbances;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.cluster.product.StayingUsers;
+import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.ClusterRouter;
 import java.io.IOException;
@@ -72,6 +74,14 @@ class ClusterE2eIT {
         return new Disturbances(cluster(), installation(), ip);
     }
 
+    private AnnouncementScenario scenario() {
+        Helm helm = Helm.of(cluster().run().folder(), cluster().apiServer().kubeconfig());
+        return new AnnouncementScenario(
+                helm,
+                cluster().kubernetes(),
+                address -> !cluster().client().resolve(address).isEmpty());
+    }
+
     private StayingUsers staying() {
         return staying.orElseThrow(() -> new IllegalStateException("the users did not get a connection"));
     }
@@ -89,13 +99,12 @@ class ClusterE2eIT {
 
     @Test
     @Order(2)
-    void installedWithinTheUsersLimitsItAnnouncesTheFirstAddress() {
+    void installedWithinTheUsersLimitsItAnnouncesTheFirstAddress() throws IOException {
         Installation installation = new Installation(cluster());
         installed = Optional.of(installation);
         installation.applyService();
         long begin = System.nanoTime();
-        installation.install("-f", ProjectFiles.get(Installation.LIMITED).toString());
-        installation.applyPool(); // at once: webhooks and definitions must be there
+        scenario().install("-f", ProjectFiles.get(Installation.LIMITED).toString());
         ip = installation.awaitAddress();
         installation.awaitAnnouncer(ip);
         System.out.println("helm install to the first answer by ARP: " + seconds(begin));
@@ -131,9 +140,17 @@ class ClusterE2eIT {
         assertAllStay();
     }
 
-    /** Its process lives on for the drain time after it has left gossip. */
+    /** The same steps as in {@link K3sE2eIT}. */
     @Test
     @Order(6)
+    void aNewServiceIsAnnouncedBeforeAndAfterASpeakerRestart() {
+        scenario().announceAndRestartSpeaker();
+        assertAllStay();
+    }
+
+    /** Its process lives on for the drain time after it has left gossip. */
+    @Test
+    @Order(7)
     void aSpeakerWithBgpSessionsIsReplacedAsWell() {
         ClusterRouter router = new ClusterRouter(cluster(), installation());
         router.awaitNodes(ip, 3);
@@ -147,7 +164,7 @@ class ClusterE2eIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void killingEachSpeakerBreaksNothing() {
         Disturbance seen = disturbances().killSpeakers(disturbances().announcer());
         System.out.println("each speaker killed: " + seen);
@@ -156,14 +173,14 @@ class ClusterE2eIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aDrainLosesNothing() {
         staying().close();
         drainAndUncordon("drain", disturbances().announcer());
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aDrainOfTheNodeWithTheControllerLosesNothing() {
         ClusterNode node = disturbances().announcer();
         disturbances().moveController(node);
@@ -177,7 +194,7 @@ class ClusterE2eIT {
 
     /** The Pods go from node to node, and only a node with one takes requests. */
     @Test
-    @Order(10)
+    @Order(11)
     void rollingTheUsersProgramLosesNothingWithLocalTraffic() {
         Disturbances local =
                 new Disturbances(cluster(), installation(), installation().applyLocalService());
@@ -187,13 +204,13 @@ class ClusterE2eIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void aPowerCutBreaksOnlyWhatWentThroughTheNode() {
         assertBrief(goAndComeBack("power cut", disturbances()::powerOff));
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void aRebootBreaksOnlyWhatWentThroughTheNode() {
         assertBrief(goAndComeBack("reboot", disturbances()::shutDown));
     }
@@ -226,7 +243,7 @@ class ClusterE2eIT {
     }
 
     @Test
-    @Order(13)
+    @Order(14)
     void anUninstallationKeepsPoolsAndAddressesAndTheNextInstallationAnnouncesThemAgain() {
         String before = installation().kept();
         System.out.println("helm uninstall: " + disturbances().uninstall());
@@ -237,7 +254,7 @@ class ClusterE2eIT {
 
     /** {@code helm install ... && kubectl apply -f pools.yaml}: the controller validates what was stored before it was there. */
     @Test
-    @Order(14)
+    @Order(15)
     void poolsMayBeAppliedBeforeAnythingRuns() {
         disturbances().uninstall();
         installation().kubectl("delete", "ipaddresspools,l2advertisements", "--all", "-n", Installation.NAMESPACE);
@@ -247,7 +264,7 @@ class ClusterE2eIT {
     }
 
     @Test
-    @Order(15)
+    @Order(16)
     void nothingIsLeftOnTheMachine() throws IOException {
         String id = cluster().run().id();
         Path folder = cluster().run().folder();
@@ -255,7 +272,7 @@ class ClusterE2eIT {
         assertTrue(Files.notExists(folder), folder.toString());
         assertEquals(List.of(), namedAfter(id, Path.of("/run/netns")), "network namespaces");
         for (String controller : List.of("cpu", "cpuset", "memory", "pids")) {
-            assertEquals(List.of(), namedAfter(id, Path.of("/sys/fs/cgroup", controller)), "cgroups");
+            assertEquals(List.of(), namedAfter(id, CgroupHierarchy.root(controller)), "cgroups");
         }
         assertTrue(Files.readAllLines(Path.of("/proc/mounts")).stream().noneMatch(line -> line.contains(id)), "mounts");
         assertEquals(settingsBefore, machineSettings());
