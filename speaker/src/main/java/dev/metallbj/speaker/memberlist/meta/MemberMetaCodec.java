@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * {@link MemberMeta} as bytes: a fixed head, then fields of {@code tag, length, value}. docs/development/gossip.md, "Our Meta", has the table.
+ * {@link MemberMeta} as bytes: a fixed head, then fields of {@code tag, length, value}. docs/development/gossip.md, "Member metadata", has the table.
  *
  * <p>The head is the same in every format to come, so two versions always understand each other's rule numbers.
  */
