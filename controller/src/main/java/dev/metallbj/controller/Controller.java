@@ -97,6 +97,12 @@ public final class Controller implements AutoCloseable {
      * @throws StartupException when a port cannot be opened
      */
     public Controller(Arguments arguments, KubernetesClient client) throws UsageException, StartupException {
+        this(arguments, client, ControllerTimers.DEFAULT);
+    }
+
+    /** As {@link #Controller(Arguments, KubernetesClient)}, with other delays. */
+    public Controller(Arguments arguments, KubernetesClient client, ControllerTimers timers)
+            throws UsageException, StartupException {
         String namespace = CommonFlags.namespace(arguments, CommonFlags.SERVICE_ACCOUNT_NAMESPACE);
         // Before all that takes its time: with a small part of a CPU the rest is longer than the kubelet waits for the
         // first sign of life.
@@ -119,6 +125,8 @@ public final class Controller implements AutoCloseable {
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
                 arguments.get(CommonFlags.LB_CLASS),
+                timers.reassignmentGracePeriod(),
+                timers.homeCorrectionDelay(),
                 thread,
                 configuration,
                 speakers,
@@ -169,7 +177,8 @@ public final class Controller implements AutoCloseable {
                                 configuration,
                                 rights,
                                 health),
-                        own(arguments, namespace)));
+                        own(arguments, namespace),
+                        timers.statusPageLinger()));
     }
 
     private Optional<ValuesObjects> valuesObjects(Arguments arguments, KubernetesClient client, String namespace) {

@@ -32,8 +32,9 @@ final class StatusPagePort implements AutoCloseable {
      *
      * @param sources what the page shows
      * @param own this controller
+     * @param linger how long the page's watches stay open after its last request
      */
-    StatusPagePort(Arguments arguments, Sources sources, OtherControllers.Own own) {
+    StatusPagePort(Arguments arguments, Sources sources, OtherControllers.Own own, Duration linger) {
         Optional<AuthorityCheck> authority = keepsCertificate(arguments)
                 ? Optional.of(new AuthorityCheck(
                         sources.client(),
@@ -43,7 +44,8 @@ final class StatusPagePort implements AutoCloseable {
         onlookers = new Onlookers(
                 sources,
                 changed -> inspector(new Examiner(
-                        sources.client(), own, arguments.get(ControllerFlags.PROCESSORS), authority, changed)));
+                        sources.client(), own, arguments.get(ControllerFlags.PROCESSORS), authority, changed)),
+                linger);
         int number = arguments.get(ControllerFlags.STATUS_PAGE_PORT);
         port = open(number, new StatusPage(onlookers, sources.version(), reopen(own, number)));
     }

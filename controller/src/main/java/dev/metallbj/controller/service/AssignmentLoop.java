@@ -64,6 +64,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
     /**
      * Without a configuration yet.
      *
+     * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param surroundings what homes are chosen by
      * @param requests runs what blocks
      * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
@@ -71,6 +72,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
      */
     AssignmentLoop(
             String lbClass,
+            Duration gracePeriod,
             KnownServices.Cache cache,
             ServiceHomes.Surroundings surroundings,
             ReconcilerThread thread,
@@ -80,7 +82,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
             DoubleSupplier random,
             Runnable afterwards) {
         this.allocator = new Allocator();
-        this.planner = new ServicePlanner(allocator, lbClass);
+        this.planner = new ServicePlanner(allocator, lbClass, gracePeriod);
         this.homes = new ServiceHomes(allocator, surroundings);
         this.services = new KnownServices(cache);
         this.thread = thread;

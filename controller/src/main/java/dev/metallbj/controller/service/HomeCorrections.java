@@ -14,9 +14,6 @@ import java.util.Set;
  * One term of leadership; on the reconciler's thread. Costs nothing while speakers have nothing to say.
  */
 final class HomeCorrections {
-    /** Of leading. After an outage of everything nodes come one by one, and the first announces all for some time. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
-
     /** Services at a time, {@link #PAUSE} apart: 50 in a second. */
     static final int AT_ONCE = 10;
 
@@ -31,12 +28,12 @@ final class HomeCorrections {
     private boolean working;
     private boolean ended;
 
-    /** Hears nothing for {@link #PATIENCE}. */
-    HomeCorrections(ReconcilerThread thread, SpeakerWatch speakers, AssignmentLoop loop) {
+    /** Ignores the speakers until {@code delay} has passed. */
+    HomeCorrections(ReconcilerThread thread, SpeakerWatch speakers, AssignmentLoop loop, Duration delay) {
         this.thread = thread;
         this.speakers = speakers;
         this.loop = loop;
-        thread.after(PATIENCE, this::listen);
+        thread.after(delay, this::listen);
     }
 
     private void listen() {

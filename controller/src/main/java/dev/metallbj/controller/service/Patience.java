@@ -19,6 +19,11 @@ final class Patience {
     // Since when. An entry stays after its time, or a write that fails would begin it anew.
     private final Map<String, Long> missingPools = new HashMap<>();
     private final Map<ServiceKey, Long> apart = new HashMap<>();
+    private final Duration limit;
+
+    Patience(Duration limit) {
+        this.limit = limit;
+    }
 
     /** Until when the Services of a pool that does not exist keep what they have; empty = no longer. */
     OptionalLong untilPoolIsBack(String pool, long now) {
@@ -40,8 +45,8 @@ final class Patience {
         apart.remove(service);
     }
 
-    private static OptionalLong until(long since, long now) {
-        long end = since + LIMIT.toNanos();
+    private OptionalLong until(long since, long now) {
+        long end = since + limit.toNanos();
         return end - now > 0 ? OptionalLong.of(end) : OptionalLong.empty();
     }
 }

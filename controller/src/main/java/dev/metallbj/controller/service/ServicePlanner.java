@@ -39,11 +39,17 @@ public final class ServicePlanner {
     // What the status said when a write was planned. As long as it says so, the write has not been seen, and the
     // allocator knows better.
     private final Map<ServiceKey, List<String>> unseenWrites = new HashMap<>();
-    private final Patience patience = new Patience();
+    private final Patience patience;
     private Optional<String> oldConfigMap = Optional.empty();
 
     /** @param lbClass the value of {@code --lb-class}; empty = Services without a class are ours */
     public ServicePlanner(Allocator allocator, String lbClass) {
+        this(allocator, lbClass, PATIENCE);
+    }
+
+    /** @param gracePeriod replaces {@link #PATIENCE} */
+    ServicePlanner(Allocator allocator, String lbClass, Duration gracePeriod) {
+        this.patience = new Patience(gracePeriod);
         this.allocator = allocator;
         this.lbClass = lbClass;
     }

@@ -74,6 +74,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private record InForce(Config config, Map<String, Map<String, String>> namespaces) {}
 
     private final String lbClass;
+    private final Duration gracePeriod;
+    private final Duration homeCorrectionDelay;
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
@@ -99,12 +101,16 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
      * Wires the parts of this package; nothing runs before JOSDK starts it, and nothing is decided before a term begins.
      *
      * @param lbClass the value of {@code --lb-class}; empty = Services without a class
+     * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
+     * @param homeCorrectionDelay how long a new leader waits before it corrects home nodes
      * @param speakers by which the homes of addresses are chosen
      * @param oldConfiguration is named while there is no pool
      * @param listener is told of terms
      */
     public ServiceReconciler(
             String lbClass,
+            Duration gracePeriod,
+            Duration homeCorrectionDelay,
             ReconcilerThread thread,
             ConfigSource<Service> configuration,
             SpeakerWatch speakers,
@@ -114,6 +120,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             ClientMetrics clientMetrics,
             TermListener listener) {
         this.lbClass = lbClass;
+        this.gracePeriod = gracePeriod;
+        this.homeCorrectionDelay = homeCorrectionDelay;
         this.listener = listener;
         this.thread = thread;
         this.configuration = configuration;
@@ -249,6 +257,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         // A fresh one: what an earlier term knew is as old as its end.
         AssignmentLoop begun = new AssignmentLoop(
                 lbClass,
+                gracePeriod,
                 watched,
                 new ServiceHomes.Surroundings(
                         () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), watched::revision),
@@ -265,7 +274,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         }
         listener.begun(term);
         decideOnAll();
-        corrections = Optional.of(new HomeCorrections(thread, speakers, begun));
+        corrections = Optional.of(new HomeCorrections(thread, speakers, begun, homeCorrectionDelay));
         deciding = true;
     }
 

@@ -41,6 +41,7 @@ class AssignmentLoopTest {
     private AssignmentLoop loop() {
         return new AssignmentLoop(
                 "",
+                ServicePlanner.PATIENCE,
                 services,
                 new ServiceHomes.Surroundings(Optional::empty, services::revision),
                 thread,

@@ -36,6 +36,7 @@ class ServiceHomesTest {
     private AssignmentLoop loop() {
         return new AssignmentLoop(
                 "",
+                ServicePlanner.PATIENCE,
                 services,
                 new ServiceHomes.Surroundings(() -> announcers, services::revision),
                 thread,

@@ -14,8 +14,6 @@ import java.util.function.Function;
  * Answers those who look at the cluster. Nothing is watched, kept or run for it before the first question, and nothing any more a minute after the last. Any thread.
  */
 public final class Onlookers implements LiveCluster, AutoCloseable {
-    private static final Duration LINGER = Duration.ofMinutes(1);
-
     /** A page asks again soon, and shows meanwhile what is known. */
     private static final Duration FOR_A_PICTURE = Duration.ofSeconds(2);
 
@@ -33,12 +31,13 @@ public final class Onlookers implements LiveCluster, AutoCloseable {
     private long lastQuestion;
     private boolean isClosed;
 
-    /** @param doctor begins to look for what is wrong, and calls what it is given whenever that may be something else */
-    public Onlookers(Sources sources, Function<Runnable, Inspector> doctor) {
-        this(sources, doctor, LINGER);
-    }
-
-    Onlookers(Sources sources, Function<Runnable, Inspector> doctor, Duration linger) {
+    /**
+     * Starts no watch yet.
+     *
+     * @param doctor begins to look for what is wrong, and calls what it is given whenever that may be something else
+     * @param linger how long the watches stay open after the last request
+     */
+    public Onlookers(Sources sources, Function<Runnable, Inspector> doctor, Duration linger) {
         this.sources = sources;
         this.endpointReader = new EndpointReader(sources.client());
         this.eventReader = new EventReader(sources.client());
