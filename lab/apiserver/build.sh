@@ -1,13 +1,18 @@
 #!/usr/bin/env bash
-# build.sh [--nodes|--where] [DIR]
-# Builds etcd, kube-apiserver and kubectl into DIR (default: the cache folder), once; prints DIR.
-# With --nodes also what a cluster with nodes needs: kube-controller-manager, kube-scheduler, kubelet and kube-proxy.
-# With --where it only prints DIR.
-# KUBERNETES  another version than the pinned one, as 1.30.14; not with --nodes
-# Needs Go 1.24 or later, as new as the version asks for, and the Go module proxy. A second caller waits for the first one.
+# Provides etcd, kube-apiserver and kubectl, and prints their directory. It uses the first source that works:
+#   1. the directory $KUBEBUILDER_ASSETS
+#   2. conda-forge packages, installed into DIR (default: the cache directory) with micromamba, mamba or conda
+#   3. the sources, compiled into DIR with Go 1.24 or later
+# Concurrent callers wait for the first one.
+#
+# Usage: lab/apiserver/build.sh [--nodes|--where] [DIR]
+#   --nodes     Also provide kube-controller-manager, kube-scheduler, kubelet and kube-proxy.
+#   --where     Only print the directory; install nothing.
+#   KUBERNETES  Compile this release instead, for example 1.30.14. Not supported with --nodes.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-pinned=1.34.4
+pinned=1.34.4 # as in go.mod
+prebuilt=(kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd=3.4.16)
 version=${KUBERNETES:-$pinned}
 programs=(etcd kube-apiserver kubectl)
 where=
@@ -24,11 +29,11 @@ if ! [[ $version =~ ^1\.([0-9]+)\.[0-9]+$ ]]; then
   exit 2
 fi
 minor=${BASH_REMATCH[1]}
-dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/kubernetes-$version}
+dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/kubernetes-${KUBERNETES:-${pinned%.*}}}
 
-complete() {
+complete() { # complete DIR PROGRAM...
   local program
-  for program in "${programs[@]}"; do [ -x "$dir/$program" ] || return 1; done
+  for program in "${@:2}"; do [ -x "$1/$program" ] || return 1; done
 }
 
 # Says every 10 s how long a build takes. Starts no process that could outlive it and keep the lock or a pipe.
@@ -69,12 +74,30 @@ make_module() { # make_module FOLDER
   [ "$version" != 1.25.16 ] || go mod edit -replace=k8s.io/cluster-bootstrap=k8s.io/cluster-bootstrap@v0.25.8 "$1/go.mod"
 }
 
-[ -z "$where" ] || { echo "$dir"; exit 0; }
-complete && { echo "$dir"; exit 0; }
-command -v go >/dev/null || { echo "$0: no Go toolchain on PATH (1.24 or later is needed to build Kubernetes)" >&2; exit 2; }
+if [ -n "${KUBEBUILDER_ASSETS:-}" ] && [ -z "${KUBERNETES:-}" ] && [ $# -eq 0 ]; then
+  complete "$KUBEBUILDER_ASSETS" etcd kube-apiserver kubectl || {
+    echo "$0: KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS must be an absolute directory with etcd, kube-apiserver and kubectl. Correct it or unset it." >&2
+    exit 2
+  }
+  # These assets usually have no kubelet, so --nodes continues with the next source.
+  if complete "$KUBEBUILDER_ASSETS" "${programs[@]}"; then dir=$KUBEBUILDER_ASSETS; fi
+fi
+if [ -n "$where" ] || complete "$dir" "${programs[@]}"; then
+  echo "$dir"
+  exit
+fi
 mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
+if complete "$dir" "${programs[@]}" || { [ -z "${KUBERNETES:-}" ] && ../setup/conda.sh "$dir" "${prebuilt[@]}" 9>&-; }; then
+  echo "$dir"
+  exit
+fi
+command -v go >/dev/null || {
+  echo "$0: Kubernetes is missing. Set KUBEBUILDER_ASSETS, or put micromamba, mamba, conda or Go 1.24 or later on the PATH." >&2
+  exit 2
+}
+echo "Compiling Kubernetes $version into $dir (about 10 minutes)" >&2
 rm -f "$dir"/.*.[0-9]* # parts of a build that was killed
 flags=
 for package in component-base/version client-go/pkg/version; do # older servers take the second for theirs

@@ -1,37 +1,43 @@
 #!/usr/bin/env bash
-# build.sh [--v4] [DIR]
-# Builds Helm 3, or with --v4 Helm 4, into DIR (default: the cache folder), once; prints DIR.
-# Needs Go 1.24 or later and the Go module proxy. A second caller waits for the first one.
+# Provides Helm 3, or Helm 4 with --v4, in DIR (default: the cache directory) and prints DIR.
+# It installs the conda-forge package if it can, and otherwise compiles Helm with Go 1.24 or later.
+# Concurrent callers wait for the first one.
+#
+# Usage: lab/helm/build.sh [--v4] [DIR]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-version=3.19.5
+conda=$PWD/../setup/conda.sh
+prebuilt=3.19.0
+version=3.19.5 # as in go.mod
 module=helm.sh/helm/v3
 kubernetes=(pkg/lint/rules pkg/chartutil)
 if [ "${1:-}" = --v4 ]; then
   shift
   cd v4
+  prebuilt=4.0.5
   version=4.0.5
   module=helm.sh/helm/v4
   kubernetes=(pkg/chart/v2/lint/rules internal/chart/v3/lint/rules pkg/chart/common)
 fi
-dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/helm-$version}
+dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/helm-${version%.*}}
 
-[ -x "$dir/helm" ] && { echo "$dir"; exit 0; }
-command -v go >/dev/null || { echo "$0: no Go toolchain on PATH (1.24 or later is needed to build helm)" >&2; exit 2; }
-mkdir -p "$dir"
-exec 9>"$dir/.lock"
-flock 9
-if [ ! -x "$dir/helm" ]; then
-  rm -f "$dir"/.helm.[0-9]* # parts of a build that was killed
-  printf 'building helm %s (a minute) ...\n' "$version" >&2
-  start=$SECONDS
-  flags="-X $module/internal/version.version=v$version -X $module/internal/version.gitTreeState=clean"
-  # The version of Kubernetes that it assumes where no cluster is asked.
+compile() {
+  command -v go >/dev/null || { echo "$0: Helm is missing. Put micromamba, mamba, conda or Go 1.24 or later on the PATH." >&2; exit 2; }
+  rm -f "$dir"/.helm.[0-9]* # left by an interrupted build
+  echo "Compiling Helm $version into $dir (about a minute)" >&2
+  local package flags="-X $module/internal/version.version=v$version -X $module/internal/version.gitTreeState=clean"
+  # The Kubernetes version that Helm assumes without a cluster.
   for package in "${kubernetes[@]}"; do
     flags="$flags -X $module/$package.k8sVersionMajor=1 -X $module/$package.k8sVersionMinor=34"
   done
-  CGO_ENABLED=0 GOFLAGS=-mod=readonly go build -trimpath -ldflags "-s -w $flags" -o "$dir/.helm.$$" "$module/cmd/helm" 9>&-
-  mv "$dir/.helm.$$" "$dir/helm" # whole or not at all, also after Ctrl-C
-  printf 'built helm in %d s\n' $((SECONDS - start)) >&2
+  CGO_ENABLED=0 GOFLAGS=-mod=readonly go build -trimpath -ldflags "-s -w $flags" -o "$dir/.helm.$$" "$module/cmd/helm"
+  mv "$dir/.helm.$$" "$dir/helm" # atomic, so that Ctrl-C leaves no partial binary
+}
+
+if [ ! -x "$dir/helm" ]; then
+  mkdir -p "$dir"
+  exec 9>"$dir/.lock"
+  flock 9
+  [ -x "$dir/helm" ] || "$conda" "$dir" "kubernetes-helm=$prebuilt" 9>&- || compile 9>&-
 fi
 echo "$dir"

@@ -1,84 +1,105 @@
 #!/usr/bin/env bash
-# Makes sure that the Debian packages which the lab needs are there, and those of the sets named: image, emulation, browser, routers, cluster, release.
-# As root on Debian it installs what is missing; elsewhere it prints the command and exits 2.
+# Checks that the system packages of the named sets are present. As root on Debian, it installs the missing ones and
+# leaves their services stopped and disabled. Otherwise it lists what is missing and exits with 2.
 #
-# Usage: lab/setup/packages.sh [SET...]
+# Usage: lab/setup/packages.sh [--optional] SET...
+#   --optional  Exit with 0 if something is missing. The tests that need it are skipped.
 set -euo pipefail
 
-# package, and a file or program that shows it is there
-needed=(
-  "iproute2 ip"
-  "nftables nft"
-  "libpcap0.8 libpcap.so.0.8"
-  "serf serf"
-  "prometheus promtool"
-)
-image=(
-  "buildah buildah"
-  "jq jq"
-  "mmdebstrap mmdebstrap"
-  "unzip unzip"
-)
-emulation=(
-  "qemu-user-static qemu-aarch64-static"
-  "python3-pip pip3"
-)
-browser=(
-  "chromium chromium"
-)
-routers=(
-  "frr vtysh"
-  "bird2 birdc"
-  "gobgpd gobgpd"
-  "exabgp exabgp"
-)
-release=(
-  "skopeo skopeo"
-)
-cluster=(
-  "containerd containerd"
-  "runc runc"
-  "containernetworking-plugins /usr/lib/cni/bridge"
-  "tini tini-static"
-  "docker-registry docker-registry"
-)
-for set in "$@"; do
-  declare -n packages=$set
-  needed+=("${packages[@]}")
-done
+# Columns: set, Debian package, a command or library that shows it is installed, and what it is.
+readonly catalog='
+network    iproute2                     ip                   iproute2
+network    nftables                     nft                  nftables
+network    libpcap0.8                   libpcap.so           libpcap
+gossip     serf                         serf                 HashiCorp Serf
+monitoring prometheus                   promtool             Prometheus
+browser    chromium                     chromium             Chromium
+routers    frr                          vtysh                FRRouting
+routers    bird2                        birdc                BIRD 2
+routers    gobgpd                       gobgpd               GoBGP
+routers    exabgp                       exabgp               ExaBGP
+image      buildah                      buildah              Buildah
+image      jq                           jq                   jq
+image      mmdebstrap                   mmdebstrap           mmdebstrap
+image      unzip                        unzip                unzip
+emulation  qemu-user-static             qemu-aarch64-static  QEMU user-mode emulation, statically linked
+release    skopeo                       skopeo               Skopeo
+cluster    containerd                   containerd           containerd
+cluster    runc                         runc                 runc
+cluster    containernetworking-plugins  /usr/lib/cni/bridge  CNI plugins
+cluster    tini                         tini-static          Tini
+cluster    docker-registry              docker-registry      Distribution registry
+'
 
-is_there() { # is_there PROGRAM-OR-LIBRARY
+is_present() { # is_present COMMAND-OR-LIBRARY
   case "$1" in
-    *.so.*) /sbin/ldconfig -p | grep "$1" >/dev/null ;; # -q would end ldconfig early, which is a failure
-    *) PATH="$PATH:/usr/sbin:/sbin" command -v "$1" >/dev/null ;;
+    *.so) ldconfig -p | grep -F "$1." >/dev/null ;; # with -q, ldconfig would fail on a closed pipe
+    *) command -v "$1" >/dev/null ;;
   esac
 }
 
-missing=()
-for entry in "${needed[@]}"; do
-  read -r package evidence <<<"$entry"
-  is_there "$evidence" || missing+=("$package")
-done
-[ ${#missing[@]} -eq 0 ] && exit 0
+installed_packages() { dpkg-query --show --showformat='${db:Status-Status} ${binary:Package}\n' | sed -n 's/^installed //p' | sort; }
 
-command="apt-get install -y --no-install-recommends ${missing[*]}"
-if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
-  echo "missing packages: ${missing[*]}; install them with: $command" >&2
-  exit 2
+# Debian enables a package's services, so that they would run after the next boot. This also works without a running systemd.
+disable_services() { # disable_services PACKAGE...
+  local file
+  while read -r file; do
+    case $file in
+      */systemd/system/*.*) find /etc/systemd/system -type l -lname "*/${file##*/}" -delete 2>/dev/null || true ;;
+      /etc/init.d/?*) update-rc.d "${file##*/}" disable >/dev/null 2>&1 || true ;;
+    esac
+  done < <(dpkg-query --listfiles "$@")
+}
+
+install_packages() { # install_packages PACKAGE...
+  local before added status=0 policy=/usr/sbin/policy-rc.d
+  echo "Installing Debian packages, with their services disabled: $*" >&2
+  log=$(mktemp)
+  temporary=("$log")
+  trap 'rm -f "${temporary[@]}"' EXIT
+  # Keeps the packages from starting their services; see invoke-rc.d(8).
+  if [ ! -e "$policy" ]; then
+    temporary+=("$policy")
+    printf '#!/bin/sh\nexit 101\n' >"$policy"
+    chmod 755 "$policy"
+  fi
+  before=$(installed_packages)
+  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; } >"$log" 2>&1 || status=$?
+  mapfile -t added < <(comm -13 <(echo "$before") <(installed_packages))
+  [ ${#added[@]} -eq 0 ] || disable_services "${added[@]}"
+  [ $status -eq 0 ] || tail -n 20 "$log" >&2
+  return $status
+}
+
+PATH=$PATH:/usr/sbin:/sbin
+failure=2
+if [ "${1:-}" = --optional ]; then
+  failure=0
+  shift
 fi
-echo "installing: ${missing[*]}" >&2
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
-export DEBIAN_FRONTEND=noninteractive
-# The lab starts what it needs itself; a service that a package would start now is not wanted (invoke-rc.d(8), policy-rc.d).
-policy=/usr/sbin/policy-rc.d
-if [ ! -e "$policy" ]; then
-  trap 'rm -f "$log" "$policy"' EXIT
-  printf '#!/bin/sh\nexit 101\n' >"$policy"
-  chmod 755 "$policy"
+
+packages=() descriptions=()
+for set in "$@"; do
+  entries=$(grep "^$set " <<<"$catalog") || { echo "$0: there is no package set named \"$set\"" >&2; exit 2; }
+  while read -r _ package evidence description; do
+    if ! is_present "$evidence"; then
+      packages+=("$package")
+      descriptions+=("$description ($evidence)")
+    fi
+  done <<<"$entries"
+done
+[ ${#packages[@]} -gt 0 ] || exit 0
+
+if command -v apt-get >/dev/null; then
+  [ "$(id -u)" -ne 0 ] || ! install_packages "${packages[@]}" || exit 0
+  advice="Install it as root with: apt-get install --no-install-recommends ${packages[*]}"
+else
+  advice="Install it with your distribution's package manager."
 fi
-if ! { apt-get update && $command; } >"$log" 2>&1; then
-  tail -n 20 "$log" >&2
-  echo "could not install ${missing[*]}; try by hand: $command" >&2
-  exit 2
-fi
+{
+  echo "This software is missing:"
+  printf '  %s\n' "${descriptions[@]}"
+  echo "$advice"
+  [ $failure -ne 0 ] || echo "Continuing. The tests that need it will be skipped."
+} >&2
+exit $failure

@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Installs prebuilt packages from conda-forge and links their commands into DIR. Commands that DIR already has stay.
+# Exits with 1 if micromamba, mamba and conda are all missing, or if the installation fails. Callers then compile with Go.
+#
+# Usage: lab/setup/conda.sh DIR PACKAGE=VERSION...
+set -euo pipefail
+dir=$(realpath "$1")
+shift
+conda=$(command -v micromamba || command -v mamba || command -v conda) || exit 1
+
+echo "Installing $* from conda-forge into $dir" >&2
+rm -rf "$dir/conda" # left by an interrupted installation
+if ! "$conda" create --yes --quiet --prefix "$dir/conda" --override-channels --channel conda-forge "$@" >"$dir/conda.log" 2>&1; then
+  echo "The installation failed; see $dir/conda.log" >&2
+  rm -rf "$dir/conda"
+  exit 1
+fi
+for command in "$dir"/conda/bin/*; do
+  [ -e "$dir/${command##*/}" ] || ln -sf "$command" "$dir/"
+done
