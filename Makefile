@@ -1,151 +1,181 @@
-# The front door. `make help` lists what there is.
+# `make help` lists the targets. Each target installs only what it needs, and prints what it installs first.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
+MAKEFLAGS += --no-print-directory
 export REGISTRY PLAIN_HTTP TAG
-.PHONY: version release release-image release-images previous test-kubernetes help trainer libraries helm cluster cluster-parts e2e demo demo-bgp screenshots browser routers pictures test dist image crds chart chart-repo fmt clean setup apiserver bench bench-quick fuzz simulation soak
 
-# Maven itself also runs on this JDK, so that the formatter knows the language.
+# Prerequisites run from left to right: for example, the API server must exist before `dist` trains the AOT caches.
+.NOTPARALLEL:
+
+# Maven also runs on this JDK, because the formatter parses sources with Maven's own compiler.
 JDK = $(shell lab/setup/jdk.sh)
 MVN = JAVA_HOME='$(JDK)' mvn -B -ntp $(MAVEN_ARGS)
-DIST := target/dist
-# What only builds the programs leaves out the analysis; a fresh checkout is tested with it.
-QUICKLY := -Dmaven.test.skip=true -Danalysis=-Xdiags:compact
+# Builds the components without tests, Error Prone or NullAway.
+NO_CHECKS := -DskipTests -Dmaven.test.skip=true -Danalysis=-Xdiags:compact
+PACKAGE = $(MVN) -q package $(NO_CHECKS)
+PACKAGES := lab/setup/packages.sh
+LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
+	-cp 'lab/target/metallb-lab-$(shell lab/setup/version.sh).jar:lab/target/lab/lib/*'
 comma := ,
-LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -cp 'lab/target/metallb-lab-$(shell lab/setup/version.sh).jar:lab/target/lab/lib/*'
 
-help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 17
+.PHONY: help
+help:
+	@sed -nE 's/^##@ (.*)/\n\1/p; s/^([a-z0-9-]+):.*## /  \1\t/p' $(MAKEFILE_LIST) | expand -t 20
 
-demo: dist apiserver ## show the product at work on a real wire (KEEP=1 leaves it running)
-	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo $(if $(KEEP),--keep)
+##@ Try
+.PHONY: demo demo-bgp cluster
 
-demo-bgp: dist apiserver routers ## show BGP with a real router, half a minute
-	@$(LAB_JAVA) dev.metallbj.lab.demo.Demo --bgp
+demo: network apiserver dist ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running.
+	@$(PACKAGE) -Pdemo -Ddemo.args='$(if $(KEEP),--keep)'
 
-screenshots: dist apiserver ## take the pictures of the status page in docs/pictures, half a minute
-	@lab/setup/packages.sh browser routers
-	@$(LAB_JAVA) dev.metallbj.lab.page.Screenshots
+demo-bgp: network routers apiserver dist ## Run the BGP demo with a real router.
+	@$(PACKAGE) -Pdemo -Ddemo.args=--bgp
 
-pictures: dist apiserver ## redraw docs/pictures from a part of the demo, half a minute
-	@$(LAB_JAVA) dev.metallbj.lab.demo.RecordedDemo
-
-cluster: image cluster-parts ## install image and chart on a real cluster on this machine, with drains, a power cut and an upgrade (KEEP=1 leaves it running)
+cluster: cluster-parts image ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.Tour $(if $(KEEP),--keep)
 
-e2e: image cluster-parts routers release-images previous ## the same as tests; takes some minutes
-	@$(MVN) verify -pl lab -am -De2e.skip=false -Dtest='*E2eTest' -Dsurefire.failIfNoSpecifiedTests=false
+##@ Test
+.PHONY: check test e2e test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
 
-test: setup browser routers apiserver helm ## build everything and run all tests
-	@$(MVN) verify -Dtraining.skip=false
+check: toolchain ## Run the unit tests and linters. Needs only a JDK and Maven.
+	@$(MVN) verify
 
-test-kubernetes: setup apiserver helm ## run the tests that depend on the API server's version (KUBERNETES=1.30.14 chooses it)
-	@$(MVN) verify -pl lab -am -Dtraining.skip=false -Danalysis=-Xdiags:compact -Dsurefire.includesFile='$(CURDIR)/lab/apiserver/tests.txt'
+test: toolchain apiserver helm ## Run the unit and integration tests. The network namespace tests need root.
+	@$(PACKAGES) --optional network gossip monitoring browser routers
+	@$(MVN) verify -Pintegration -Dtraining.skip=false
 
-dist: setup trainer ## build both programs into target/dist/{controller,speaker}
-	@echo "building $(DIST) (a minute or more the first time)"
-	@$(MVN) -q package $(QUICKLY) -Dtraining.skip=false
-	@echo "built $(DIST)/controller and $(DIST)/speaker"
+e2e: cluster-parts routers image previous ## Test the image and chart on a cluster with real kubelets.
+	@$(PACKAGES) emulation
+	@$(MVN) verify -Pe2e -DskipUnitTests
 
-image: bill ## build the image as an OCI archive, target/image/metallb-java-VERSION.tar (IMAGE=registry.example/you/metallb-java:TAG names it)
-	@lab/setup/packages.sh image
+test-release: cluster-parts release-images ## Test the arm64 image, publishing, and the upgrade from the oldest release.
+	@lab/previous/build.sh 65ebaca >/dev/null
+	@$(MVN) verify -Prelease-tests -DskipUnitTests
+
+test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the API server's version. KUBERNETES=1.30.14 selects it.
+	@$(PACKAGES) --optional network
+	@$(MVN) verify -Pintegration -DskipUnitTests -Dtraining.skip=false -Danalysis=-Xdiags:compact \
+		-Dfailsafe.includesFile='$(CURDIR)/lab/apiserver/tests.txt'
+
+fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
+	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000
+
+simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual.
+	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
+		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
+
+soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=name,name selects some.
+	@$(PACKAGES) --optional gossip
+	@MVN="$(MVN)" lab/soak/soak.sh $(subst $(comma), ,$(ONLY))
+
+bench: network routers apiserver dist ## Run the benchmarks (about 3 hours). ONLY=name,name selects some; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
+	@$(PACKAGES) image
+	@image/build.sh --programs
+	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/programs' \
+		-Dbench.args='$(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)'
+
+bench-quick: ## Run a selection of the benchmarks with few samples (5 minutes).
+	@$(MAKE) bench QUICK=1
+
+lint-workflows: ## Check the GitHub Actions workflows.
+	@"$$(lab/actionlint/build.sh)/actionlint" -shellcheck= -pyflakes=
+
+##@ Build
+.PHONY: dist image chart-repo sbom bill libraries advisories clean
+
+dist: toolchain ## Build the controller and the speaker into target/dist.
+	@echo "Building target/dist"
+	@$(PACKAGE) -Dtraining.skip=false
+
+image: sbom trainer ## Build the image as an OCI archive in target/image. IMAGE=registry.example/you/metallb-java:TAG names it.
+	@$(PACKAGES) image
 	@image/build.sh
 
-version: ## print the project's version, or set it (VERSION=1.2.3)
+chart-repo: ## Package the chart into target/chart-repo. IMAGE=NAME:TAG sets its default image; PROCESSORS="amd64 arm64" lists that image's architectures.
+	@lab/helm/repository.sh target/chart-repo '$(IMAGE)'
+
+sbom: toolchain ## Write the SBOM of the Java libraries into target/sbom.
+	@$(PACKAGE) org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom
+
+bill: sbom
+
+libraries: sbom ## List the Java libraries in the image, with their versions.
+	@sed -n 's|.*"purl" : "\(pkg:maven/[^?"]*\).*|\1|p' target/sbom/libraries.cdx.json | grep -v dev.metallbj | sort -u
+
+advisories: sbom ## Write the image's known vulnerabilities to target/release/files/ADVISORIES.md. OSV_URL selects the server.
+	@$(LAB_JAVA) dev.metallbj.lab.advisories.Advisories target/release/files/ADVISORIES.md target/sbom/libraries.cdx.json $(wildcard target/release/files/*.cdx.json)
+	@release/sum.sh target/release/files/ADVISORIES.md
+
+clean: ## Remove the build output. Downloaded tools stay in the cache directory.
+	@rm -rf target */target
+
+##@ Generate
+.PHONY: fmt crds chart screenshots pictures
+
+fmt: toolchain ## Format the Java sources.
+	@$(MVN) -q spotless:apply
+
+crds: toolchain ## Generate the CRDs and the configuration reference from the Java classes.
+	@$(MVN) -q -pl crds test-compile exec:exec@manifests
+	@cp crds/manifests/*.yaml helm/metallb/files/crds/
+
+chart: dist ## Generate the chart's README and CRDs, and the plain manifests in deploy/.
+	@$(LAB_JAVA) dev.metallbj.lab.chart.ChartFiles
+
+screenshots: network browser routers apiserver dist ## Take the screenshots of the status page in docs/pictures.
+	@$(LAB_JAVA) dev.metallbj.lab.page.Screenshots
+
+pictures: network apiserver dist ## Record a part of the demo and redraw the diagrams in docs/pictures.
+	@$(LAB_JAVA) dev.metallbj.lab.demo.RecordedDemo
+
+##@ Release
+.PHONY: version release-image release-images release
+
+version: ## Print the project's version. VERSION=1.2.3 sets it.
 	@lab/setup/version.sh $(VERSION)
 
-release-image: image ## the image for this machine's processor, as `make release` takes it, in target/release/images
+release-image: image ## Put the image for this machine's architecture into target/release/images.
 	@release/image.sh
 
 release-images: image
 	@release/image.sh amd64
 	@release/image.sh arm64
 
-release: release-images ## publish image, chart and manifests (REGISTRY=registry.example/you; what else it takes stands in release/publish.sh)
-	@lab/setup/packages.sh release
+release: test-release ## Run test-release, then publish the image, chart and manifests to REGISTRY=registry.example/you.
 	@release/publish.sh
 	@release/address.sh '$(REGISTRY)'
 
-libraries: bill ## list the libraries in the image with their versions, to check for known vulnerabilities (works offline once built)
-	@sed -n 's|.*"purl" : "\(pkg:maven/[^?"]*\).*|\1|p' target/sbom/libraries.cdx.json | grep -v dev.metallbj | sort -u
+# Prerequisites
+.PHONY: toolchain setup network browser routers apiserver trainer helm previous cluster-parts
 
-.PHONY: bill
-bill: setup
-	@$(MVN) -q package $(QUICKLY) org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom
-
-.PHONY: advisories
-advisories: bill ## write the known advisories about what is in the image into target/release/files/ADVISORIES.md (OSV_URL names the server)
-	@$(LAB_JAVA) dev.metallbj.lab.advisories.Advisories target/release/files/ADVISORIES.md target/sbom/libraries.cdx.json $(wildcard target/release/files/*.cdx.json)
-	@release/sum.sh target/release/files/ADVISORIES.md
-
-crds: setup ## generate crds/manifests and the tables of docs/reference/configuration.md from the Java classes
-	@$(MVN) -q -pl crds test-compile exec:exec@manifests
-	@cp crds/manifests/*.yaml helm/metallb/files/crds/
-
-chart: dist ## regenerate the chart's README and CRDs, and deploy/ (plain manifests)
-	@$(LAB_JAVA) dev.metallbj.lab.chart.ChartFiles
-
-bench: dist apiserver routers ## measure the figures of docs/reference/performance.md (QUICK=1, ONLY=name,name; DOCS=1 publishes them); about three hours
-	@lab/setup/packages.sh image
-	@image/build.sh --programs
-	@$(LAB_JAVA) -Dmetallb.dist='$(CURDIR)/target/image/installed/programs' dev.metallbj.lab.bench.Bench $(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)
-
-bench-quick: ## measure a selection of the figures with few samples, 5 minutes
-	@$(MAKE) --no-print-directory bench QUICK=1
-
-fuzz: setup ## run the seeded fuzz tests with two million inputs each
-	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dsurefire.failIfNoSpecifiedTests=false -Dfuzz.inputs=2000000
-
-simulation: setup ## simulate gossip in virtual time for the tables of docs/development/gossip.md (ONLY=name,name; DOCS=1 publishes them)
-	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
-		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
-
-chart-repo: ## package the chart and an index into target/chart-repo (IMAGE=registry.example/you/metallb-java:TAG becomes its default, for PROCESSORS="amd64 arm64" only)
-	@lab/helm/repository.sh target/chart-repo '$(IMAGE)'
-
-soak: setup ## run the tests that take hours, one after the other: list and results in lab/soak (ONLY=name,name)
-	@MVN="$(MVN)" lab/soak/soak.sh $(subst $(comma), ,$(ONLY))
-
-.PHONY: lint-workflows
-lint-workflows: ## check the workflows for GitHub Actions
-	@"$$(lab/actionlint/build.sh)/actionlint" -shellcheck= -pyflakes=
-
-fmt: setup ## format the sources
-	@$(MVN) -q spotless:apply
-
-clean: ## remove what was built (not the cached API server)
-	@rm -rf target */target
-
-setup:
+toolchain:
 	@lab/setup/jdk.sh >/dev/null
-	@command -v mvn >/dev/null || { echo "Maven 3.8.7 or later is needed: no mvn on PATH" >&2; exit 2; }
-	@lab/setup/packages.sh
+	@command -v mvn >/dev/null || { echo "Maven is missing. Put Maven 3.8.7 or later on the PATH." >&2; exit 2; }
 
-# Without it the tests of the status page are skipped, and say so.
-browser:
-	@lab/setup/packages.sh browser || true
+setup: toolchain
+	@$(PACKAGES) network gossip monitoring
 
-# The same for the tests of BGP.
-routers:
-	@lab/setup/packages.sh routers || true
+network browser routers:
+	@$(PACKAGES) $@
 
 apiserver:
 	@lab/apiserver/build.sh >/dev/null
 
-# Where a training run can be made, the API server for it is there before the programs are built: without class caches they start at half the speed.
+# The image's AOT caches come from a training run against an API server, which needs root. Without one, a shorter
+# training run is used and the components start more slowly.
 trainer:
-	@if [ "$$(id -u)" -eq 0 ] && command -v go >/dev/null; then lab/apiserver/build.sh >/dev/null; fi
+	@if [ "$$(id -u)" -eq 0 ]; then $(PACKAGES) --optional network; lab/apiserver/build.sh >/dev/null || true; fi
 
 helm:
 	@lab/helm/build.sh >/dev/null
 	@lab/helm/build.sh --v4 >/dev/null
 
-# The release that `helm rollback` goes back to.
-previous: setup
-	@lab/setup/packages.sh image
-	@lab/previous/build.sh >/dev/null
+# The release that the upgrade and rollback test starts from.
+previous: toolchain
+	@$(PACKAGES) image
+	@lab/previous/build.sh f5da388b >/dev/null
 
-cluster-parts:
-	@lab/setup/packages.sh cluster release
+cluster-parts: network helm
+	@$(PACKAGES) cluster release
 	@lab/apiserver/build.sh --nodes >/dev/null
-	@lab/helm/build.sh >/dev/null
 	@lab/cluster/images/build.sh >/dev/null

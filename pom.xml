@@ -59,6 +59,14 @@
 
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist/${dist.name}</dist.dir>
 
+    <!-- -DskipUnitTests skips Surefire only; -DskipTests skips Failsafe too. -->
+    <skipTests>false</skipTests>
+    <skipUnitTests>${skipTests}</skipUnitTests>
+    <surefire.version>3.5.4</surefire.version>
+    <logback.test.configuration>${maven.multiModuleProjectDirectory}/lab/src/main/resources/logback.xml</logback.test.configuration>
+    <!-- The launcher for exec-maven-plugin. -->
+    <java.launcher>${java.home}/bin/java</java.launcher>
+
     <!-- Both programs and all tests call native code: JNA for libpcap, java.lang.foreign for the rest. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Xmx1g</test.jvm.flags>
   </properties>
@@ -313,6 +321,21 @@
           </executions>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1</argLine>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables>
+              <vectors>${vectors}</vectors>
+              <logback.configurationFile>${logback.test.configuration}</logback.configurationFile>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
@@ -345,22 +368,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- The JDK that compiles and tests, also where Maven itself runs on an older one. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -407,13 +414,16 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>${surefire.version}</version>
         <configuration>
+          <skipTests>${skipUnitTests}</skipTests>
+          <!-- So that -Dtest=NAME works with -am, where only one module has the test. -->
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <argLine>${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <vectors>${vectors}</vectors>
-            <logback.configurationFile>${maven.multiModuleProjectDirectory}/lab/src/main/resources/logback.xml</logback.configurationFile>
+            <logback.configurationFile>${logback.test.configuration}</logback.configurationFile>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -445,7 +455,31 @@
   </build>
 
   <profiles>
-    <!-- The formatter reads sources with the compiler of the JDK that Maven runs on. -->
+    <!-- `make test`. The lab module adds its timing-sensitive tests. -->
+    <profile>
+      <id>integration</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <excludedGroups>alone,e2e,release,soak</excludedGroups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Compiles and tests with a JDK 25 found on the machine. The formatter needs Maven itself to run on 25. -->
     <profile>
       <id>maven-on-older-jdk</id>
       <activation>
@@ -453,7 +487,28 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
+        <!-- A bare name makes the plugin use the toolchain's launcher. -->
+        <java.launcher>java</java.launcher>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.2.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Vectors stand beside the checkout by default; -Dvectors=DIR names another folder. -->
     <profile>

@@ -17,8 +17,9 @@
     <dist.dir>${project.build.directory}/lab</dist.dir>
     <!-- A training run costs 35 CPU-seconds, and a program that starts with its AOT cache spares one: worth it for all tests, not for a few. -->
     <training.skip>true</training.skip>
-    <!-- make e2e sets it to false; those tests need the image, and minutes. -->
-    <e2e.skip>true</e2e.skip>
+    <!-- Integration tests mostly wait, so several JVMs share the machine. -->
+    <integration.forks>3</integration.forks>
+    <lab.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC</lab.jvm.flags>
   </properties>
 
   <dependencies>
@@ -110,9 +111,9 @@
             <phase>process-classes</phase>
             <configuration>
               <skip>${training.skip}</skip>
-              <executable>${java.home}/bin/java</executable>
+              <executable>${java.launcher}</executable>
               <classpathScope>compile</classpathScope>
-              <commandlineArgs>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -classpath %classpath dev.metallbj.lab.training.Training</commandlineArgs>
+              <commandlineArgs>${lab.jvm.flags} -classpath %classpath dev.metallbj.lab.training.Training</commandlineArgs>
               <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
               <!-- Without the caches everything works too, only slower; what is missing has been printed. -->
               <successCodes>
@@ -121,43 +122,195 @@
               </successCodes>
             </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <!-- Most of these tests wait most of the time, so two JVMs share the machine. What looks at milliseconds has it alone afterwards. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
+          <!-- The lab is built last, so the reports of all modules exist by now. -->
           <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>alone,e2e</excludedGroups>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <id>alone</id>
-            <phase>test</phase>
+            <id>test-summary</id>
             <goals>
-              <goal>test</goal>
+              <goal>exec</goal>
             </goals>
+            <phase>post-integration-test</phase>
             <configuration>
-              <groups>alone</groups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>e2e</id>
-            <phase>test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>e2e</groups>
-              <skip>${e2e.skip}</skip>
+              <skip>${skipTests}</skip>
+              <executable>${java.launcher}</executable>
+              <classpathScope>compile</classpathScope>
+              <commandlineArgs>-classpath %classpath dev.metallbj.lab.report.TestSummary ${maven.build.timestamp}</commandlineArgs>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- `make test`. Timing-sensitive tests run last, one at a time. -->
+    <profile>
+      <id>integration</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration</id>
+                <configuration>
+                  <forkCount>${integration.forks}</forkCount>
+                </configuration>
+              </execution>
+              <execution>
+                <id>alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>alone</groups>
+                  <excludedGroups>e2e,release</excludedGroups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-alone.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make e2e`: needs the image. -->
+    <profile>
+      <id>e2e</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>e2e</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>e2e</groups>
+                  <excludedGroups>release</excludedGroups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-e2e.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make test-release`: needs the images of both architectures. -->
+    <profile>
+      <id>release-tests</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>release</groups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-release.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make soak` -->
+    <profile>
+      <id>soak</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>soak</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>soak</groups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-soak.xml</summaryFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Builds the components and runs the demo: mvn package -Pdemo -DskipTests [-Ddemo.args=...] -->
+    <profile>
+      <id>demo</id>
+      <properties>
+        <demo.args/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>demo</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <executable>${java.launcher}</executable>
+                  <classpathScope>compile</classpathScope>
+                  <commandlineArgs>${lab.jvm.flags} -classpath %classpath dev.metallbj.lab.demo.Demo ${demo.args}</commandlineArgs>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <inheritIo>true</inheritIo>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Builds the components and runs benchmarks: mvn package -Pbench -DskipTests [-Dbench.args=...] -->
+    <profile>
+      <id>bench</id>
+      <properties>
+        <bench.args/>
+        <bench.dist>${maven.multiModuleProjectDirectory}/target/dist</bench.dist>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bench</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <executable>${java.launcher}</executable>
+                  <classpathScope>compile</classpathScope>
+                  <commandlineArgs>${lab.jvm.flags} -Dmetallb.dist=${bench.dist} -classpath %classpath dev.metallbj.lab.bench.Bench ${bench.args}</commandlineArgs>
+                  <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                  <inheritIo>true</inheritIo>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

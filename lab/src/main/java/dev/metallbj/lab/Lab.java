@@ -1,6 +1,7 @@
 package dev.metallbj.lab;
 
 import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.node.DataPath;
@@ -37,19 +38,22 @@ public final class Lab implements AutoCloseable {
     private final Processes processes;
     private final Segment segment;
     private final ApiServer apiServer;
+    private final Optional<SharedApiServer> shared;
     private final String namespace;
     private final boolean leastPrivilege;
     private final GossipSetup gossip;
     private final List<Node> nodes = new ArrayList<>();
     private final Client client;
 
-    private Lab(Builder builder, Run run) {
+    private Lab(Builder builder, Run run, Optional<SharedApiServer> shared) {
         this.run = run;
         this.namespace = builder.namespace;
         this.gossip = new GossipSetup(builder.gossip, run.folder());
         this.processes = new Processes(run);
         builder.progress.accept("building the segment");
-        this.segment = builder.hasV4 ? Segment.create(run) : Segment.createWithoutV4(run);
+        this.shared = shared;
+        this.segment = shared.map(server -> Segment.recreate(run, server.namespace()))
+                .orElseGet(() -> builder.hasV4 ? Segment.create(run) : Segment.createWithoutV4(run));
         this.client = new Client(segment.addClient("client", 0), run);
         List<Host> hosts = new ArrayList<>();
         for (int i = 0; i < builder.nodes; i++) {
@@ -57,7 +61,8 @@ public final class Lab implements AutoCloseable {
         }
         builder.progress.accept("starting etcd and kube-apiserver");
         this.leastPrivilege = builder.leastPrivilege;
-        this.apiServer = withUsers(builder.apiServer).startOn(segment, processes);
+        this.apiServer = shared.map(SharedApiServer::server)
+                .orElseGet(() -> withUsers(builder.apiServer).startOn(segment, processes));
         builder.progress.accept("registering nodes");
         prepareApi(builder, hosts);
         builder.dataPath.ifPresent(this::startDataPath);
@@ -81,7 +86,9 @@ public final class Lab implements AutoCloseable {
     }
 
     private void prepareApi(Builder builder, List<Host> hosts) {
-        builder.crds.forEach(apiServer.manifests()::installCrds);
+        if (shared.isEmpty()) {
+            builder.crds.forEach(apiServer.manifests()::installCrds);
+        }
         apiServer.manifests().createNamespace(namespace);
         for (Host host : hosts) {
             Node node = new Node(host, apiServer.client());
@@ -107,6 +114,17 @@ public final class Lab implements AutoCloseable {
         return new Builder();
     }
 
+    /**
+     * As {@link #builder}, for a lab that borrows the {@link SharedApiServer}, which has our CRDs. Nodes and clients
+     * are new. The options {@code leastPrivilege}, {@code audited} and {@code withoutV4} need a dedicated server
+     * and throw {@link IllegalStateException}.
+     */
+    public static Builder withSharedApiServer() {
+        Builder builder = new Builder();
+        builder.sharesApiServer = true;
+        return builder;
+    }
+
     /** Chooses, then starts. */
     public static final class Builder {
         private int nodes = 3;
@@ -120,6 +138,7 @@ public final class Lab implements AutoCloseable {
         private Consumer<String> progress = step -> {};
         private final ApiServer.Builder apiServer = ApiServer.builder();
         private boolean leastPrivilege;
+        private boolean sharesApiServer;
 
         private Builder() {}
 
@@ -174,15 +193,23 @@ public final class Lab implements AutoCloseable {
 
         /** What the programs ask the API server for is written down: {@link ApiServer#audit}. */
         public Builder audited() {
+            requireDedicatedApiServer("audited");
             apiServer.audited();
             return this;
         }
 
         /** Nothing has an IPv4 address: machines, API server, cluster IPs. */
         public Builder withoutV4() {
+            requireDedicatedApiServer("withoutV4");
             hasV4 = false;
             apiServer.clusterIps(ApiServer.CLUSTER_IPS_V6);
             return this;
+        }
+
+        private void requireDedicatedApiServer(String option) {
+            if (sharesApiServer) {
+                throw new IllegalStateException(option + " needs a dedicated API server; use Lab.builder()");
+            }
         }
 
         /** Speakers do not gossip: every node counts as a member. */
@@ -207,10 +234,13 @@ public final class Lab implements AutoCloseable {
                 throw new IllegalStateException("no lab on this machine: " + reason);
             });
             Run run = Run.begin();
+            Optional<SharedApiServer> shared = Optional.empty();
             try {
-                return new Lab(this, run);
+                shared = sharesApiServer ? Optional.of(SharedApiServer.inNamespace()) : Optional.empty();
+                return new Lab(this, run, shared);
             } catch (RuntimeException | Error e) {
                 run.close();
+                shared.ifPresent(SharedApiServer::close);
                 throw e;
             }
         }
@@ -338,5 +368,6 @@ public final class Lab implements AutoCloseable {
     @Override
     public void close() {
         run.close();
+        shared.ifPresent(SharedApiServer::close); // after the components have stopped writing
     }
 }

@@ -37,18 +37,25 @@ public final class Requirements {
         }
     }
 
-    private static Optional<String> program(String name, String debianPackage) {
+    private static Optional<String> program(String name, String project) {
         return Commands.find(name).isPresent()
                 ? Optional.empty()
-                : Optional.of("program " + name + " is missing; Debian: apt-get install " + debianPackage);
+                : Optional.of("the command " + name + " is missing; install " + project);
     }
 
     private static Optional<String> libpcap() {
+        // Debian uses the first name, and most other distributions the second.
+        return isLoadable("libpcap.so.0.8") || isLoadable("libpcap.so.1")
+                ? Optional.empty()
+                : Optional.of("libpcap is not installed");
+    }
+
+    private static boolean isLoadable(String library) {
         try (Arena arena = Arena.ofConfined()) {
-            SymbolLookup.libraryLookup("libpcap.so.0.8", arena);
-            return Optional.empty();
+            SymbolLookup.libraryLookup(library, arena);
+            return true;
         } catch (IllegalArgumentException e) {
-            return Optional.of("libpcap.so.0.8 is missing; Debian: apt-get install libpcap0.8");
+            return false;
         }
     }
 

@@ -59,8 +59,7 @@ class CitationsTest {
                 .start();
         String names = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (git.waitFor() != 0) {
-            System.out.println("SKIPPED citations: " + root + " is no git repository");
-            Assumptions.abort("no git repository");
+            Assumptions.abort(root + " is not a git repository");
         }
         for (String name : names.split("\0")) {
             Path file = root.resolve(name);

@@ -1,29 +1,47 @@
 package dev.metallbj.lab;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In which order {@code make} does things, by what it would run: nothing is built here. */
+/** Checks the steps of make targets in a dry run. */
 class MakefileIT {
 
-    /** Packaging makes the class caches by a training run, which needs the API server. */
     @ParameterizedTest
-    @ValueSource(strings = {"dist", "demo"})
-    void theApiServerIsThereBeforeThePackagingTrains(String target) {
-        // With a JDK given, make does not run the script that looks for one.
-        String steps = Commands.run(
+    @ValueSource(strings = {"demo", "test", "bench"})
+    void apiServerIsInstalledBeforeTheTrainingRun(String target) {
+        String steps = steps(target);
+        int apiServer = steps.indexOf("lab/apiserver/build.sh");
+        assertTrue(apiServer >= 0 && apiServer < steps.indexOf("-Dtraining.skip=false"), steps);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dist", "fmt", "check"})
+    void installsNothing(String target) {
+        String steps = steps(target);
+        assertTrue(steps.contains("mvn -B"), steps);
+        assertFalse(steps.contains("packages.sh") || steps.contains("build.sh"), steps);
+    }
+
+    @Test
+    void releaseTestsRunBeforePublishing() {
+        String steps = steps("release");
+        int tests = steps.indexOf("-Prelease-tests");
+        assertTrue(tests >= 0 && tests < steps.indexOf("release/publish.sh"), steps);
+    }
+
+    private static String steps(String target) {
+        // With JDK set, make does not run the script that searches for one.
+        return Commands.run(
                 "make",
                 "--dry-run",
                 "--directory=" + ProjectFiles.root(),
                 target,
                 "JDK=" + System.getProperty("java.home"));
-        int apiServer = steps.indexOf("lab/apiserver/build.sh");
-        int packaging = steps.indexOf(" package ");
-        assertTrue(steps.indexOf("-Dtraining.skip=false", packaging) > 0, steps);
-        assertTrue(apiServer >= 0 && apiServer < packaging, steps);
     }
 }

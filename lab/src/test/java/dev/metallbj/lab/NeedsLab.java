@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsLab.Condition.class)
+@Tag("netns")
 public @interface NeedsLab {
 
     /** Asks {@link Requirements}. */
@@ -24,7 +26,6 @@ public @interface NeedsLab {
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("a lab can be built");
             }
-            System.out.println("SKIPPED " + context.getDisplayName() + ": " + missing.get());
             return ConditionEvaluationResult.disabled(missing.get());
         }
     }

@@ -27,8 +27,7 @@ class WorkflowsIT {
         try {
             return BuildScript.run("lab/actionlint/build.sh").resolve("actionlint");
         } catch (IllegalStateException e) {
-            System.out.println("SKIPPED WorkflowsIT: " + e.getMessage());
-            return Assumptions.abort("no actionlint");
+            return Assumptions.abort(e.getMessage());
         }
     }
 }

@@ -141,7 +141,7 @@ public final class ApiServer implements AutoCloseable {
             return start(processes, Endpoint.on(segment), Optional.empty());
         }
 
-        private ApiServer start(Processes processes, Endpoint endpoint, Optional<Run> ownRun) {
+        ApiServer start(Processes processes, Endpoint endpoint, Optional<Run> ownRun) {
             try {
                 ApiServer server = new ApiServer(this, processes, endpoint, ownRun);
                 processes.run().onClose(server::release);
@@ -302,8 +302,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** What is left afterwards are files of the run. Not an orderly stop: nobody reads the data again. */
     private synchronized void release() {
-        client.ifPresent(KubernetesClient::close);
-        client = Optional.empty();
+        closeClient();
         kill();
         try {
             if (endpoint.relay().isPresent()) {
@@ -312,6 +311,12 @@ public final class ApiServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("the relay to the API server", e);
         }
+    }
+
+    /** Closes {@link #client}; the next call creates a new one. */
+    synchronized void closeClient() {
+        client.ifPresent(KubernetesClient::close);
+        client = Optional.empty();
     }
 
     private Command command(String name, List<String> argv) {

@@ -14,9 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A real helm with a home of its own, so that it reads and changes nothing of the user's. Any thread; the caller waits until it has ended. */
 public final class Helm {
-    /** The version that is built, and that the chart is tested with. Changes of an installation are tested with Helm 4 too: {@link #four}. */
-    public static final String VERSION = "3.19.5";
-
     private static final long LIMIT_SECONDS = 180;
 
     private final Path program;
@@ -58,7 +55,7 @@ public final class Helm {
         return new Helm(find("--v4"), home, Optional.of(kubeconfig));
     }
 
-    /** In the cache folder, else built, which takes minutes and shows its progress on standard error. */
+    /** Installs Helm into the cache directory if it is not there, and reports that on standard error. */
     private static Path find(String... version) {
         return BuildScript.run("lab/helm/build.sh", version).resolve("helm");
     }

@@ -45,7 +45,7 @@ final class Playground {
     }
 
     private void kubernetes(Visit.Target service) {
-        Path folder = Binaries.kubectl().map(Path::getParent).orElseGet(() -> Path.of("/usr/bin"));
+        Path folder = Binaries.find().kubectl().getParent();
         heading("the Kubernetes API");
         command("export KUBECONFIG=" + stage.lab().apiServer().kubeconfig() + " PATH=" + folder + ":$PATH");
         command("kubectl get services");

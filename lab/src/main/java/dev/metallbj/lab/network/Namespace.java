@@ -1,5 +1,6 @@
 package dev.metallbj.lab.network;
 
+import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.linux.Libc;
 import dev.metallbj.lab.run.Run;
@@ -35,6 +36,29 @@ public final class Namespace {
         Commands.run("ip", "netns", "add", namespace.name);
         namespace.ip("link", "set", "lo", "up");
         return namespace;
+    }
+
+    /** Removes all nftables rules and all interfaces except loopback. */
+    void clear() {
+        Commands.run("ip", "netns", "exec", name, "nft", "flush", "ruleset");
+        for (String link : links()) {
+            try {
+                ip("link", "delete", link);
+            } catch (CommandException e) {
+                // The kernel removes a veth pair asynchronously after its other namespace has been deleted.
+                if (links().contains(link)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private List<String> links() {
+        return ip("-brief", "link", "show")
+                .lines()
+                .map(line -> line.split("[@ ]", 2)[0])
+                .filter(link -> !link.equals("lo"))
+                .toList();
     }
 
     /** The name that {@code ip netns exec NAME} takes. */

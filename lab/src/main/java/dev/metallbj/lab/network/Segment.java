@@ -32,16 +32,22 @@ public final class Segment {
 
     /** Makes the bridge with its defaults (multicast snooping on, no spanning tree, so that ports forward at once). */
     public static Segment create(Run run) {
-        return create(run, true);
+        return create(run, Namespace.create(run, "segment"), true);
     }
 
     /** The same, where nobody has an IPv4 address, the loopback interfaces aside. */
     public static Segment createWithoutV4(Run run) {
-        return create(run, false);
+        return create(run, Namespace.create(run, "segment"), false);
     }
 
-    private static Segment create(Run run, boolean hasV4) {
-        Segment segment = new Segment(run, Namespace.create(run, "segment"), hasV4);
+    /** Replaces the segment in an existing namespace with a new one. Processes in the namespace keep running. */
+    public static Segment recreate(Run run, Namespace namespace) {
+        namespace.clear();
+        return create(run, namespace, true);
+    }
+
+    private static Segment create(Run run, Namespace namespace, boolean hasV4) {
+        Segment segment = new Segment(run, namespace, hasV4);
         AddressPlan.Addresses addresses = segment.controlPlane();
         List<String> lines =
                 new ArrayList<>(List.of("link add " + BRIDGE + " address " + addresses.mac() + " type bridge"));

@@ -33,6 +33,26 @@ public final class Await {
     }
 
     /**
+     * Polls until {@code condition} has held in every poll for {@code steady}. A state that keeps flapping never
+     * satisfies this.
+     *
+     * @param limit from now, including {@code steady}
+     * @return whether the condition became stable; false also if the thread was interrupted
+     */
+    public static boolean stable(Duration steady, Duration limit, BooleanSupplier condition) {
+        long end = System.nanoTime() + limit.toNanos();
+        while (until(Duration.ofNanos(end - System.nanoTime()), condition)) {
+            if (!until(steady, () -> !condition.getAsBoolean())) {
+                return !Thread.currentThread().isInterrupted();
+            }
+            if (System.nanoTime() - end > 0) {
+                break;
+            }
+        }
+        return false;
+    }
+
+    /**
      * As {@link #every}, for what nothing can go on without.
      *
      * @param complaint what there is instead, with an end that says what it should be

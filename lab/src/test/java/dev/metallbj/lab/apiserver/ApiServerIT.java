@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API server on loopback: no root needed. */
+@Tag("api")
 class ApiServerIT {
     private static final String WIDGETS = """
             apiVersion: apiextensions.k8s.io/v1

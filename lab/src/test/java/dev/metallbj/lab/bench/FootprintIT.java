@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * long it takes inside 100m is a figure ({@code make bench ONLY=footprint}) and would be the longest wait of all tests.
  */
 @NeedsLab
+@Tag("e2e")
 class FootprintIT {
     private static final int SERVICES = 1_300;
     private static final int MORE = 50;
@@ -56,7 +58,6 @@ class FootprintIT {
     @BeforeEach
     void build() {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> System.out.println("SKIPPED FootprintIT: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
         lab = BenchLab.startAudited(3, progress);
     }

@@ -56,7 +56,6 @@ class StarvedE2eIT {
     @BeforeEach
     void needsLimits() {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> System.out.println("SKIPPED StarvedE2eIT: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
     }
 

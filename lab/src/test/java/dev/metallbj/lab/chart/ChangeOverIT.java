@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * From MetalLB's manifests to this project and back, by the commands of docs/guides/migration.md. Each test begins with MetalLB installed, and all have the same
  * objects of users, which outlive all that is done here.
  */
+@Tag("chart")
 class ChangeOverIT {
     @TempDir
     static Path folder = Path.of("");

@@ -72,8 +72,7 @@ final class ChartCluster implements AutoCloseable {
     }
 
     static Path kubectlProgram() {
-        return Binaries.kubectl()
-                .orElseThrow(() -> new IllegalStateException("no kubectl; lab/apiserver/build.sh makes one"));
+        return Binaries.find().kubectl();
     }
 
     ApiServer server() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the chart renders; no cluster, no root. A call of helm takes a tenth of a second. */
+@Tag("chart")
 class ChartIT {
     private static final String DEPLOYMENT = "Deployment/metallb-controller";
     private static final String DAEMON_SET = "DaemonSet/metallb-speaker";

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.chart;
 
+import dev.metallbj.lab.SeedManifests;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The chart, and where the values files of users are. */
@@ -50,19 +50,8 @@ final class Charts {
     /** Those of this project, and those that the project started from where they are at hand. */
     static List<Path> valuesFiles() {
         List<Path> files = new ArrayList<>(below(ProjectFiles.get("lab/manifests")));
-        seeds().ifPresentOrElse(
-                        seeds -> files.addAll(below(seeds)),
-                        () -> System.out.println(
-                                "SKIPPED values files of the users: no folder seed-manifests beside that of the vectors"));
+        SeedManifests.find().ifPresent(seeds -> files.addAll(below(seeds)));
         return files;
-    }
-
-    private static Optional<Path> seeds() {
-        String vectors = System.getProperty("vectors", "");
-        Path folder = vectors.isEmpty()
-                ? ProjectFiles.root().resolveSibling("shared/seed-manifests")
-                : Path.of(vectors).resolveSibling("seed-manifests");
-        return Files.isDirectory(folder) ? Optional.of(folder) : Optional.empty();
     }
 
     private static List<Path> below(Path folder) {

@@ -21,12 +21,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Most people keep the whole {@code values.yaml} of the chart that they started with. Each of its keys means here what it meant there. */
+@Tag("chart")
 class CopiedValuesIT {
     /** What is off in all copies, and then nowhere to be seen. */
     static final String ALL_ON = """

@@ -26,10 +26,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chart in a real API server: installation, upgrade, removal, and what becomes of pools and addresses. */
+@Tag("chart")
 class InstallIT {
     private static final String WITHOUT_WEBHOOKS = "\ncontroller: {webhookMode: disabled}\n";
     private static final String ONE_POOL = """

@@ -23,12 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart of a release, whose image is made for some processors only: where the programs go, and what the other nodes are told. */
+@Tag("chart")
 class ProcessorsIT {
     private static final String DEPLOYMENT = "Deployment/metallb-controller";
     private static final String DAEMON_SET = "DaemonSet/metallb-speaker";

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the chart renders and what its refusals show, with a real {@code kubectl apply} that takes no field which the API server does not know. */
+@Tag("chart")
 class StrictApplyIT {
     private static final String KINDS =
             StrictApplyIT.class.getResource("monitoring-kinds.yaml").getPath();
@@ -33,7 +35,7 @@ class StrictApplyIT {
     @BeforeAll
     static void start() {
         cluster = new ChartCluster(folder);
-        kubectl = new Kubectl(Binaries.kubectl().orElseThrow(), cluster.server().kubeconfig());
+        kubectl = new Kubectl(Binaries.find().kubectl(), cluster.server().kubeconfig());
         kubectl.run("apply", "--validate=strict", "-f", KINDS);
         kubectl.run("wait", "--for=condition=Established", "-f", KINDS);
         // The definitions; they are the same in all tests.

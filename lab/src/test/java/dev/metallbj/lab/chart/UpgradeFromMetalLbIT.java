@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * This chart over MetalLB's, and back: Helm patches what has the same name, deletes what is not rendered any more, and would so delete custom resources
  * with their definitions. Also over the chart that was released first, and back.
  */
+@Tag("chart")
 class UpgradeFromMetalLbIT {
     /** Had {@code conversion: {strategy: None}}, and no webhook for it. */
     private static final String RELEASED = "65ebaca";
@@ -183,9 +185,7 @@ class UpgradeFromMetalLbIT {
             String root = ProjectFiles.root().toString();
             Commands.run("git", "-C", root, "archive", "-o", archive.toString(), RELEASED, "helm/metallb");
         } catch (CommandException | UncheckedIOException absent) {
-            String reason = "SKIPPED the way back to the chart released first: no commit " + RELEASED + " here";
-            System.out.println(reason + ", " + absent.getMessage());
-            Assumptions.abort(reason);
+            Assumptions.abort("this clone has no commit " + RELEASED + "; run git fetch --unshallow");
         }
         try {
             Path target = Files.createDirectories(folder.resolve("released"));

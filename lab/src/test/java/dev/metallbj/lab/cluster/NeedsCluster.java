@@ -29,7 +29,6 @@ public @interface NeedsCluster {
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("a cluster can be built");
             }
-            System.out.println("SKIPPED " + context.getDisplayName() + ": " + missing.get());
             return ConditionEvaluationResult.disabled(missing.get());
         }
 

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The webhooks' decisions over what a real API server has stored, without certificates: the reviews come from here. */
+@Tag("api")
 class AdmissionIT {
 
     private static ControllerCluster cluster;

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The controller against a real API server: who gets which address, what is said about it, and what is left alone. */
+@Tag("api")
 class AssignmentIT {
 
     private static final String CLASS = "other.example/lb";
@@ -40,6 +42,7 @@ class AssignmentIT {
     @BeforeAll
     static void startCluster() {
         cluster = ControllerCluster.start();
+        cluster.shortenTimers(Duration.ofSeconds(5));
     }
 
     @BeforeEach
@@ -182,9 +185,9 @@ class AssignmentIT {
 
         cluster.deletePool("green");
 
-        // For half a minute they keep what they have: the pool may come back.
+        // During the grace period they keep what they have: the pool may come back.
         assertTrue(Await.until(
-                Duration.ofSeconds(45), () -> cluster.ips(shop, "web").equals(List.of("198.51.100.0"))));
+                Duration.ofSeconds(20), () -> cluster.ips(shop, "web").equals(List.of("198.51.100.0"))));
         assertEquals("blue", cluster.poolOf(shop, "web"));
         cluster.awaitIps(shop, "pinned");
         assertEquals("", cluster.poolOf(shop, "pinned"));

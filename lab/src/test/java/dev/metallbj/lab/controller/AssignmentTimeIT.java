@@ -18,10 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One more Service has its address in less than 100 ms, with none and with 1,300 present. */
 @Alone
+@Tag("api")
 class AssignmentTimeIT {
 
     private static final int PRESENT = 1300;

@@ -24,9 +24,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the API server lets through and nobody meant: it takes effect, or a message says what is wrong; and nothing else stops working. */
+@Tag("api")
 class BadInputIT {
 
     private static final int ENTRIES = 5000;

@@ -22,12 +22,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a controller writes about many Services, counted by the API server: as little as possible. The times are a matter of {@code make bench
  * ONLY=assignment,edits}.
  */
+@Tag("api")
 class BulkAssignmentIT {
 
     private static final int SERVICES = 300;

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.Controller;
+import dev.metallbj.controller.ControllerTimers;
 import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
+import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
@@ -56,19 +58,27 @@ final class ControllerCluster implements AutoCloseable {
     private static final String POOL = "metallb.io/ip-allocated-from-pool";
 
     private final ApiServer server;
+    private final Runnable releaseServer;
     private Optional<Controller> controller = Optional.empty();
+    private ControllerTimers timers = ControllerTimers.DEFAULT;
 
-    private ControllerCluster(ApiServer server) {
+    private ControllerCluster(ApiServer server, Runnable releaseServer) {
         this.server = server;
+        this.releaseServer = releaseServer;
+        server.manifests().createNamespace(SYSTEM);
     }
 
     /** With the custom resources and namespaces, without pools, without a controller. */
     static ControllerCluster start() {
+        SharedApiServer shared = SharedApiServer.onLoopback();
+        return new ControllerCluster(shared.server(), shared::close);
+    }
+
+    /** As {@link #start}, with an API server that no other test uses afterwards. */
+    static ControllerCluster startDedicated() {
         ApiServer server = ApiServer.builder().startOnLoopback();
-        ControllerCluster cluster = new ControllerCluster(server);
         server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
-        server.manifests().createNamespace(SYSTEM);
-        return cluster;
+        return new ControllerCluster(server, server::close);
     }
 
     ApiServer server() {
@@ -77,6 +87,11 @@ final class ControllerCluster implements AutoCloseable {
 
     KubernetesClient client() {
         return server.client();
+    }
+
+    /** Sets all long delays of the controllers that are started from now on. */
+    void shortenTimers(Duration delay) {
+        timers = new ControllerTimers(delay, delay, delay);
     }
 
     /** Starts a controller, without webhooks unless the flags ask for them, and waits for nothing. */
@@ -110,7 +125,7 @@ final class ControllerCluster implements AutoCloseable {
             Config config =
                     Config.fromKubeconfig(Files.readString(server.kubeconfig()).replace(server.url(), url));
             Controller started = new Controller(
-                    Controller.arguments(arguments, Map.of()), Clients.connect(config, "metallb-controller"));
+                    Controller.arguments(arguments, Map.of()), Clients.connect(config, "metallb-controller"), timers);
             started.start();
             return started;
         } catch (Exception failed) {
@@ -371,7 +386,7 @@ final class ControllerCluster implements AutoCloseable {
     @Override
     public void close() {
         stopController();
-        server.close();
+        releaseServer.run();
     }
 
     /** A TCP port that nobody listens on. */

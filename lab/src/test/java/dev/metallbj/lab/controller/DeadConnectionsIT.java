@@ -11,6 +11,7 @@ import dev.metallbj.runtime.kubernetes.Listings;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -19,15 +20,15 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * All connections to the API server die, and nobody is told: its node has lost power and another one serves, or a firewall has forgotten them. The client
  * by itself would hear nothing for five to ten minutes.
  */
+@Tag("api")
 class DeadConnectionsIT {
-
-    private static final Duration START = Duration.ofSeconds(3);
 
     /** Without news; more than the API server's own minute in earnest. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
@@ -124,8 +125,7 @@ class DeadConnectionsIT {
         try (HoldingRelay wire = new HoldingRelay(cluster.server().url())) {
             Controller controller = cluster.startControllerThrough(wire.url(), ControllerCluster.SHORT_LEASE);
             ControllerCluster.awaitLeading(controller);
-            // What it reads at its start opens connections of its own; the Lease has to have one that dies.
-            Await.pause(START);
+            awaitLeaseRenewalsOnExistingConnection(wire);
 
             wire.die();
             cluster.create("shop", "web");
@@ -134,6 +134,22 @@ class DeadConnectionsIT {
             assertTrue(controller.health().missing().isEmpty(), "ready all the time");
             cluster.stopController();
         }
+    }
+
+    /** At startup, new watches take over the idle connections. The Lease must be using one that can die. */
+    private static void awaitLeaseRenewalsOnExistingConnection(HoldingRelay wire) {
+        ControllerCluster.await("two Lease renewals without a new connection", () -> {
+            int connections = wire.connections();
+            awaitLeaseRenewal();
+            awaitLeaseRenewal();
+            return wire.connections() == connections;
+        });
+    }
+
+    private static void awaitLeaseRenewal() {
+        Lease before = cluster.lease().orElseThrow();
+        ControllerCluster.await(
+                "a Lease renewal", () -> !cluster.lease().orElseThrow().equals(before));
     }
 
     private static KubernetesClient connect(HoldingRelay wire) throws IOException {

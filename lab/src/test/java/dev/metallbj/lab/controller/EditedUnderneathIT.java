@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Services are edited, deleted and made anew by others while the controller runs, against a real API server: each ends where it would have been
  * without that, nobody else loses an address, and no event tells of a failure that was none.
  */
+@Tag("api")
 class EditedUnderneathIT {
 
     /** A Service made anew at once has its address again within this. */

@@ -40,6 +40,11 @@ final class HoldingRelay implements AutoCloseable {
         return "https://127.0.0.1:" + listener.getLocalPort();
     }
 
+    /** Returns how many connections it has accepted since it was last cut. */
+    int connections() {
+        return sockets.size() / 2;
+    }
+
     /** From now on nothing that the controller sends arrives. */
     synchronized void hold() {
         holding = true;

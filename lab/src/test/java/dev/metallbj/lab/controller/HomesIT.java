@@ -29,15 +29,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the addresses of Services are at home, on a real API server. The test plays kubelets and speakers: Nodes, Pods and what speakers say. */
+@Tag("api")
 class HomesIT {
     private static final String HOME = "metallb.io/home";
 
-    /** Speakers are not listened to in the first 30 s of leading; and some time for a busy machine. */
-    private static final Duration HEARD = Duration.ofSeconds(50);
+    /** The shortened home correction delay, plus time for a busy machine. */
+    private static final Duration HEARD = Duration.ofSeconds(30);
 
     private static ControllerCluster cluster;
     private static int number;
@@ -50,6 +52,7 @@ class HomesIT {
     @BeforeAll
     static void startCluster() {
         cluster = ControllerCluster.start();
+        cluster.shortenTimers(Duration.ofSeconds(10));
         for (String node : List.of("a", "b", "c", "cordoned", "excluded")) {
             node(node);
             speaker(node);
@@ -310,7 +313,7 @@ class HomesIT {
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        Path programs = Binaries.kubectl().map(Path::getParent).orElseThrow();
+        Path programs = Binaries.find().kubectl().resolveSibling(".");
         shell.environment().put("KUBECONFIG", cluster.server().kubeconfig().toString());
         shell.environment().merge("PATH", programs.toString(), (path, first) -> first + ":" + path);
         Process process = shell.start();

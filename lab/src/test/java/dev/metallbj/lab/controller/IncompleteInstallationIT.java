@@ -28,10 +28,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Custom resources or roles are missing when the programs start: they say which, live on, and work as soon as these are there. */
+@Tag("api")
 class IncompleteInstallationIT {
     /** A start, five quiet seconds, and a machine that has other things to do. */
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -21,14 +21,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Edits of pools and Services on a real API server after which every address is still the same, and what they cost in writes. */
+@Tag("api")
 class KeptAddressesIT {
     private static final String HISTORY = "metallb.io/address-history";
 
     /** The moment that a pool may be gone, and some time for a busy machine. */
-    private static final Duration LATER = Duration.ofSeconds(45);
+    private static final Duration LATER = Duration.ofSeconds(25);
 
     private static ControllerCluster cluster;
     private static int number;
@@ -37,6 +39,7 @@ class KeptAddressesIT {
     @BeforeAll
     static void startCluster() {
         cluster = ControllerCluster.start();
+        cluster.shortenTimers(Duration.ofSeconds(10));
         cluster.runController();
     }
 

@@ -19,9 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two controllers and a real API server: one leads, the other takes over, and no Service notices. */
+@Tag("api")
 class LeadershipIT {
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(2);

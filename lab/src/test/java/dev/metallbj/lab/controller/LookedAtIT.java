@@ -19,17 +19,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The controller watches what only the status page needs while somebody looks, and for a minute more. */
+/** The controller watches what only the status page needs while somebody looks, and for a while afterwards. */
+@Tag("api")
 class LookedAtIT {
-    private static final Duration FORGOTTEN = Duration.ofSeconds(75);
+    private static final Duration FORGOTTEN = Duration.ofSeconds(30);
 
     @Test
-    void nothingIsKeptForThePageAMinuteAfterTheLastQuestion() throws Exception {
+    void nothingIsKeptForThePageSomeTimeAfterTheLastQuestion() throws Exception {
         int port = ControllerCluster.freePort();
-        try (ControllerCluster cluster = ControllerCluster.start();
+        try (ControllerCluster cluster = ControllerCluster.startDedicated();
                 HttpClient http = HttpClient.newHttpClient()) {
+            cluster.shortenTimers(Duration.ofSeconds(15));
             cluster.pool("green", "192.0.2.0/24");
             CustomResourceDefinition peers = removePeers(cluster);
             Controller controller = cluster.startController("--status-page-port=" + port);

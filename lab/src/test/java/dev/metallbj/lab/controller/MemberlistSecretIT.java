@@ -21,9 +21,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Secret of the speakers' gossip, which the controller makes. Each test has a Secret of its own. */
+@Tag("api")
 class MemberlistSecretIT {
 
     private static final String DEPLOYMENT = "metallb-controller";

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who keeps own roles ({@code rbac.create=false}) has those of the first release: addresses are given out as ever, and the log names once what is missing. */
+@Tag("api")
 class OldRoleIT {
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
 

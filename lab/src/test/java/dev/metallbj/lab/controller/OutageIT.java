@@ -12,9 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The API server is not there yet, or goes away and comes back. */
+@Tag("api")
 class OutageIT {
 
     /** Several failed attempts, and more of them while the API server starts. */

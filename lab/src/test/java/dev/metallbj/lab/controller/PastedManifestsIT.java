@@ -17,9 +17,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Manifests as people copy, type and keep them, with the words that they get: a real API server, the controller and its webhooks. */
+@Tag("api")
 class PastedManifestsIT {
 
     private static ControllerCluster cluster;

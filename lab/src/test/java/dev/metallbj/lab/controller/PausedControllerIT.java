@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two controllers as processes, of which the leading one stands still again and again, between anything and anything. */
+@Tag("api")
 class PausedControllerIT {
 
     private static final Duration DUPLICATE = Duration.ofSeconds(1);

@@ -20,9 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a person finds at a Service that has no address, against a real API server: one condition, one event, and words that help. */
+@Tag("api")
 class PendingIT {
 
     private static final String OURS = "metallb.io/Assigned";

@@ -26,9 +26,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code kubectl get} shows of pools and of the configuration, against a real API server; and that it is not written more often than it changes. */
+@Tag("api")
 class PoolReportsIT {
 
     /** Longer than any write that is under way or still to come would take. */

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.controller.service.ServicePlanner;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -26,9 +25,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another controller that handles the same Services: it is named, with what to do, and the API server is spared. */
+@Tag("api")
 class RivalsIT {
     private static final String OURS = "metallb-controller";
 
@@ -41,6 +42,7 @@ class RivalsIT {
     @BeforeAll
     static void startCluster() {
         cluster = ControllerCluster.start();
+        cluster.shortenTimers(Duration.ofSeconds(5));
     }
 
     @AfterEach
@@ -225,7 +227,7 @@ class RivalsIT {
         try {
             // Each first keeps the address of a pool that does not exist for it, in case the pool comes back.
             Await.until(
-                    ServicePlanner.PATIENCE.multipliedBy(3),
+                    Duration.ofSeconds(30),
                     () -> cluster.events(shop, "web").toString().contains("AnotherController"));
             cluster.awaitEvent(
                     shop,

@@ -37,9 +37,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates that hold for seconds, renewed again and again by two replicas while the API server goes on calling. */
+@Tag("api")
 class RotationIT {
 
     /** A new authority every 8 s, a new serving certificate every 4 s. A renewal rewrites the definition of BGPPeers, in seconds on a busy machine. */

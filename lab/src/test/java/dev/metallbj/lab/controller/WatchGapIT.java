@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * watch has missed (410 Gone), so the controller sees all of it at once, in the order of names: a Service that took over an address comes before
  * the news that its former owner is gone.
  */
+@Tag("api")
 class WatchGapIT {
 
     /** The client asks again at last after 8 s, then reads three caches; a status is written in the next second's round. */

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.crd.bgp.BFDProfile;
 import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.lab.SeedManifests;
 import dev.metallbj.lab.controller.ApiRequests.Answer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
@@ -33,10 +34,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Webhooks, called by a real API server: answers, certificates, and what others do to them. One cluster; each test begins as before an installation. */
+@Tag("api")
 class WebhookIT {
 
     private static final String[] WEBHOOKS = {"--webhook-mode=enabled", "--webhook-port=0"};
@@ -406,12 +409,7 @@ class WebhookIT {
     void whatUsersHaveIsAccepted() throws Exception {
         run();
         List<Path> sets = new ArrayList<>(List.of(ProjectFiles.get("lab/manifests")));
-        Path seeds = Path.of(System.getProperty("vectors", "")).resolveSibling("seed-manifests");
-        if (Files.isDirectory(seeds)) {
-            sets.add(seeds);
-        } else {
-            System.out.println("SKIPPED the users' manifests: no folder " + seeds);
-        }
+        SeedManifests.find().ifPresent(sets::add);
         int accepted = 0;
         for (Path set : sets) {
             for (Path file : manifests(set)) {

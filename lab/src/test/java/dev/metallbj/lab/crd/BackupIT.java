@@ -3,7 +3,6 @@ package dev.metallbj.lab.crd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.apiserver.ApiServer;
@@ -21,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/guides/backup.md, run as they stand there: from one API server to another one that is empty. */
+@Tag("api")
 class BackupIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String SYSTEM = "metallb-system";
@@ -34,15 +34,6 @@ class BackupIT {
 
     @TempDir
     Path folder = Path.of("");
-
-    @BeforeAll
-    static void needsKubectl() {
-        boolean there = Binaries.kubectl().isPresent();
-        if (!there) {
-            System.out.println("skipped: no kubectl; lab/apiserver/build.sh makes one");
-        }
-        assumeTrue(there);
-    }
 
     @Test
     void everyKindAndEveryAddressComesBack() throws Exception {
@@ -94,7 +85,7 @@ class BackupIT {
     }
 
     private void run(ApiServer server, String command) throws Exception {
-        Path kubectl = Binaries.kubectl().orElseThrow();
+        Path kubectl = Binaries.find().kubectl();
         Path log = folder.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", command)
                 .directory(folder.toFile())

@@ -45,12 +45,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real API server accepts and refuses what behaviour 1 says, with the manifests in {@code crds/manifests}. */
+@Tag("api")
 class CrdApiServerIT {
     private static final String NAMESPACE = "metallb-system";
     private static final int INVALID = 422;

@@ -23,7 +23,6 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.SpeakerImage;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.StatusPatch;
@@ -81,12 +80,11 @@ class FaultsIT {
 
     @BeforeAll
     void start() {
-        lab = Lab.builder()
+        lab = Lab.withSharedApiServer()
                 .nodes(4)
                 .namespace(OPERATOR)
                 .withoutDataPath()
                 .nodeLabel("kubernetes.io/arch", "amd64")
-                .crds(ProjectFiles.get("crds/manifests"))
                 .start();
         apply("""
                 apiVersion: metallb.io/v1beta1

@@ -46,9 +46,8 @@ final class SerfGroup implements AutoCloseable {
         this.key = encrypted ? Optional.of(bytes) : Optional.empty();
     }
 
-    static void orSkip(String test) {
+    static void orSkip() {
         Optional<String> missing = Serf.missing();
-        missing.ifPresent(reason -> System.out.println("SKIPPED " + test + ": " + reason));
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     }
 

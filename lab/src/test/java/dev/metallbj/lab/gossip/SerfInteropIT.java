@@ -29,7 +29,7 @@ class SerfInteropIT {
 
     @BeforeAll
     static void needsSerf() {
-        SerfGroup.orSkip("SerfInteropIT");
+        SerfGroup.orSkip();
     }
 
     /** We join serf, another serf joins us; all probe each other; nobody is suspected; both kinds leave. */

@@ -2,24 +2,21 @@ package dev.metallbj.lab.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A mixed group for a long time: {@code -Dsoak.minutes=10}. Wants a machine that does nothing else. */
+@Tag("soak")
 class SerfSoakIT {
-    private static final int MINUTES = Integer.getInteger("soak.minutes", 0);
+    private static final int MINUTES = Integer.getInteger("soak.minutes", 10);
 
     @BeforeAll
     static void wanted() {
-        if (MINUTES == 0) {
-            System.out.println("SKIPPED SerfSoakIT: it takes minutes; -Dsoak.minutes=10 runs it");
-        }
-        assumeTrue(MINUTES > 0, "-Dsoak.minutes=10 runs it");
-        SerfGroup.orSkip("SerfSoakIT");
+        SerfGroup.orSkip();
     }
 
     @Test

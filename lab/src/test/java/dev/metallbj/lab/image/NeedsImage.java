@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("the image can be started");
             }
-            System.out.println("SKIPPED " + context.getDisplayName() + ": " + missing.get());
             return ConditionEvaluationResult.disabled(missing.get());
         }
 

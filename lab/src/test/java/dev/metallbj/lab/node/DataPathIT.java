@@ -35,7 +35,7 @@ class DataPathIT {
     @BeforeAll
     static void build() {
         long begin = System.nanoTime();
-        lab = Lab.builder()
+        lab = Lab.withSharedApiServer()
                 .nodes(2)
                 .interfaces("eth0", "ens3")
                 .nodeLabel("zone", "one")
@@ -133,7 +133,6 @@ class DataPathIT {
     @Test
     void aProgramInANodesNamespaceSeesItsInterfacesAndItsLimits() throws IOException {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> System.out.println("SKIPPED limits in a namespace: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
         Cgroup limits = Cgroup.create(lab.run(), "seen", 200, 64 << 20);
         Command look = Command.of(

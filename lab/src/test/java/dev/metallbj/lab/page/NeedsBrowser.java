@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsBrowser.Condition.class)
+@Tag("browser")
 @interface NeedsBrowser {
 
     /** Asks {@link Browser#missing}. */
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("there is a browser");
             }
-            System.out.println("SKIPPED " + context.getDisplayName() + ": " + missing.get());
             return ConditionEvaluationResult.disabled(missing.get());
         }
     }

@@ -143,8 +143,7 @@ class StatusPageBrowserIT {
     @Order(7)
     void sessionsAndRoutesAreShownAsTheRouterHasThem() {
         Optional<String> missing = Router.unavailable();
-        missing.ifPresent(reason -> System.out.println("SKIPPED the status page with BGP: " + reason));
-        Assumptions.assumeTrue(missing.isEmpty());
+        Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         assertTrue(browser.evaluate("document.querySelector('#peers').hidden").asBoolean());
         Bird router = cluster.addRouter();
         cluster.create("shop/routed", "routed");

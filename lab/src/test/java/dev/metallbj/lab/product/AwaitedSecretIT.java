@@ -6,7 +6,6 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.time.Duration;
 import java.util.Map;
@@ -20,8 +19,7 @@ class AwaitedSecretIT {
 
     @Test
     void aSpeakerTakesTheSecretFromTheApiOnceItIsThere() {
-        try (Lab lab =
-                Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
+        try (Lab lab = Lab.withSharedApiServer().nodes(1).start()) {
             Program speaker = lab.startSpeaker(
                     lab.nodes().getFirst(), "--ml-secret-key-path=/nonexistent", "--ml-secret-name=" + SECRET);
             speaker.awaitLog(line -> line.event().equals("waitingForSecret"), LIMIT);

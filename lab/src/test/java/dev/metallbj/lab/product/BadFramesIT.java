@@ -41,7 +41,7 @@ class BadFramesIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(1));
+        product = Product.start(Lab.withSharedApiServer().nodes(1));
         node = product.lab().nodes().getFirst();
         ip = product.announceMyService();
     }

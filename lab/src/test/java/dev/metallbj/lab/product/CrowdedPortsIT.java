@@ -13,7 +13,6 @@ import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -55,10 +54,8 @@ class CrowdedPortsIT {
     @Test
     void probesAndReviewsAreAnsweredInTime() throws Exception {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> System.out.println("SKIPPED CrowdedPortsIT: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
-        try (Lab lab =
-                Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
+        try (Lab lab = Lab.withSharedApiServer().nodes(1).start()) {
             Node node = lab.nodes().getFirst();
             LoopbackWebhook.withCertificate(lab);
             Cgroup controllerLimits = Cgroup.create(lab.run(), "controller", STARTING_MILLI_CPU, MEMORY);

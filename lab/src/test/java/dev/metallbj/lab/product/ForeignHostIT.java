@@ -74,7 +74,7 @@ class ForeignHostIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(1));
+        product = Product.start(Lab.withSharedApiServer().nodes(1));
         lab = product.lab();
         node = lab.nodes().getFirst();
         stranger = lab.addClient("stranger", 1);

@@ -17,7 +17,9 @@ import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,6 +43,11 @@ class GossipFailoverIT {
     private static final int IN_A_ROW = 20;
     private static final Duration TAKE_OVER = Duration.ofSeconds(5);
 
+    /** Several times our usual failover, and far below the 5 s or more that MetalLB's gossip settings take. */
+    private static final Duration MEDIAN_FAILOVER_LIMIT = Duration.ofMillis(1_500);
+
+    private static final int FAILOVER_SAMPLES = 5;
+
     private Product product;
     private List<Node> nodes;
     private Node owner;
@@ -49,7 +56,7 @@ class GossipFailoverIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(3).namespace(OPERATOR));
+        product = Product.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
         nodes = product.lab().nodes();
         owner = product.announceDns(IP);
         successor = Product.electionWinner(
@@ -211,6 +218,27 @@ class GossipFailoverIT {
         Arrays.sort(unanswered);
         // The median, as the machine may stand still too; 50 requests are a quarter of a second.
         assertTrue(unanswered[2] < 50, Arrays.toString(unanswered));
+    }
+
+    /** Asserts the median, so that one sample taken while the machine stalls does no harm. */
+    @Test
+    @Order(7)
+    void medianFailoverIsFarShorterThanMetalLbs() {
+        List<Duration> outages = new ArrayList<>();
+        for (int i = 0; i < FAILOVER_SAMPLES; i++) {
+            bringHome();
+            long fault = System.nanoTime();
+            owner.host().unplug();
+            try {
+                awaitAnswers(successor);
+                outages.add(since(fault).longestOutage().orElseThrow().duration());
+            } finally {
+                owner.host().plugIn();
+            }
+        }
+        bringHome();
+        Collections.sort(outages);
+        assertTrue(outages.get(FAILOVER_SAMPLES / 2).compareTo(MEDIAN_FAILOVER_LIMIT) < 0, outages::toString);
     }
 
     private void awaitEvent(String event, int before) {

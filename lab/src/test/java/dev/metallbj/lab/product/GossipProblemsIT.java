@@ -40,7 +40,8 @@ class GossipProblemsIT {
 
     @BeforeAll
     static void start() {
-        product = Product.start(Lab.builder().nodes(2).namespace(OPERATOR).withoutDataPath());
+        product = Product.start(
+                Lab.withSharedApiServer().nodes(2).namespace(OPERATOR).withoutDataPath());
         right = product.lab().node("node-a");
         wrong = product.lab().node("node-b");
         product.awaitMembers(2);

@@ -46,7 +46,7 @@ class HomeClusterIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(3).namespace(OPERATOR));
+        product = Product.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
         nodes = product.lab().nodes();
         product.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
         product.apply(OPERATOR, "home-cluster/l2advertisement-minimal.yaml");

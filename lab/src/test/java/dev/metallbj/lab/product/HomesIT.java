@@ -33,7 +33,7 @@ class HomesIT {
 
     @Test
     void whoIsTheHomeAnswers() {
-        try (Product product = Product.start(Lab.builder().nodes(3))) {
+        try (Product product = Product.start(Lab.withSharedApiServer().nodes(3))) {
             Lab lab = product.lab();
             product.apply(lab.namespace(), "gitops/default/ipaddresspool.yaml");
             product.apply(lab.namespace(), "gitops/default/l2advertisement.yaml");

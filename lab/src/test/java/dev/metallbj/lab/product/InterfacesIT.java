@@ -4,6 +4,7 @@ import static dev.metallbj.lab.product.Product.PATIENCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
@@ -52,7 +53,7 @@ class InterfacesIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(1).withoutDataPath());
+        product = Product.start(Lab.withSharedApiServer().nodes(1).withoutDataPath());
         node = product.lab().nodes().getFirst();
         inside = node.host().namespace();
         first = node.host().addresses().mac();
@@ -116,10 +117,7 @@ class InterfacesIT {
     @Test
     @Order(3)
     void aSpeakerWithoutTheCapabilitySaysSoOnceAndWaits(@TempDir Path folder) throws Exception {
-        if (Commands.find("setpriv").isEmpty()) {
-            System.out.println("SKIPPED without CAP_NET_RAW: there is no setpriv");
-            return;
-        }
+        assumeTrue(Commands.find("setpriv").isPresent(), "the command setpriv is missing; install util-linux");
         speaker().stop();
         Program without = product.startSpeaker(
                 node, Map.of("JAVA_HOME", javaWith(folder, "-net_raw").toString()));

@@ -90,7 +90,7 @@ class Ipv6IT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(2));
+        product = Product.start(Lab.withSharedApiServer().nodes(2));
         client = product.lab().client();
         nodes = product.lab().nodes();
         product.lab().segment().startMulticastQuerier();

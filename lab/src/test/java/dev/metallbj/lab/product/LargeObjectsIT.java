@@ -40,9 +40,9 @@ class LargeObjectsIT {
     @Test
     void programsStartAndGoOnWhateverUsersWriteIntoTheirServices() {
         try (Lab lab = Lab.builder()
+                .crds(ProjectFiles.get("crds/manifests"))
                 .nodes(1)
                 .namespace(OPERATOR)
-                .crds(ProjectFiles.get("crds/manifests"))
                 .start()) {
             lab.apiServer().manifests().createNamespace(LARGE);
             create(lab, MANY, i -> service("text-" + i, Map.of("example.com/text", "x".repeat(LONG)), Map.of(), 1));

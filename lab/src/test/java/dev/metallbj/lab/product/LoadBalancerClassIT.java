@@ -26,7 +26,7 @@ class LoadBalancerClassIT {
     /** Also: both programs are started while there is no API server, wait, and go on by themselves. */
     @Test
     void onlyServicesOfTheClassAreTouched() {
-        Lab.Builder builder = Lab.builder().nodes(2).interfaces("ens3", "ens4");
+        Lab.Builder builder = Lab.withSharedApiServer().nodes(2).interfaces("ens3", "ens4");
         try (Product product =
                 Product.startWithoutApiServer(builder, LoadBalancerClassIT::assertWaiting, "--lb-class=metallb")) {
             product.lab().apiServer().manifests().createNamespace(GATEWAYS);

@@ -28,7 +28,7 @@ class ManifestSetsIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(2).interfaces("eth0", "eth1"));
+        product = Product.start(Lab.withSharedApiServer().nodes(2).interfaces("eth0", "eth1"));
         product.lab().apiServer().manifests().createNamespace("traefik");
     }
 

@@ -61,11 +61,10 @@ class MembersByPodsIT {
 
     @BeforeAll
     void start() {
-        lab = Lab.builder()
+        lab = Lab.withSharedApiServer()
                 .nodes(3)
                 .namespace(SYSTEM)
                 .withoutGossip()
-                .crds(ProjectFiles.get("crds/manifests"))
                 .start();
         List<Node> ranking = new ArrayList<>(lab.nodes());
         ranking.remove(Product.electionWinner(IP, ranking));

@@ -38,7 +38,7 @@ class ProbesIT {
 
     @BeforeAll
     static void start() {
-        product = Product.start(Lab.builder().nodes(2));
+        product = Product.start(Lab.withSharedApiServer().nodes(2));
         client = product.lab().client();
         product.lab().apiServer().manifests().applyText("""
                 apiVersion: metallb.io/v1beta1

@@ -39,6 +39,9 @@ final class Product implements AutoCloseable {
 
     private static final Duration ARP_WINDOW = Duration.ofMillis(200);
 
+    /** How long an awaited state must last. Longer than a failover, so that a flapping state does not pass. */
+    private static final Duration STEADY_PERIOD = Duration.ofMillis(400);
+
     private final Lab lab;
     private final Program controller;
     private final Map<Node, Program> speakers = new LinkedHashMap<>();
@@ -144,9 +147,8 @@ final class Product implements AutoCloseable {
     /** Waits until every speaker counts so many members alive. */
     void awaitMembers(int wanted) {
         List<Integer> all = Collections.nCopies(speakers.size(), wanted);
-        // Not looked at a second time: a suspicion that is still on its way may lower a count for a moment.
         assertTrue(
-                Await.until(PATIENCE, () -> membersAlive().equals(all)),
+                Await.stable(STEADY_PERIOD, PATIENCE, () -> membersAlive().equals(all)),
                 () -> "the speakers count " + membersAlive() + " members alive, not " + wanted + "; "
                         + log(speakers().getFirst()));
     }
@@ -226,7 +228,7 @@ final class Product implements AutoCloseable {
             setHome(ip, winner);
         }
         assertTrue(
-                Await.until(PATIENCE, () -> answerers(ip).equals(Set.of(winner))),
+                Await.stable(STEADY_PERIOD, PATIENCE, () -> answerers(ip).equals(Set.of(winner))),
                 () -> ip + " is answered by " + answerers(ip) + ", not by " + winner + "; " + log(speaker(winner)));
         return winner;
     }

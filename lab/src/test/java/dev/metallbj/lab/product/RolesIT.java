@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ServiceL2Status;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BGPSessionState;
@@ -46,17 +47,12 @@ import org.junit.jupiter.api.io.TempDir;
 class RolesIT {
     private static final String SYSTEM = "metallb-system";
     /**
-     * Not to be seen in this log: the API server asks for the first two itself when an apply makes an object, and writes a patch down; the speaker reads
-     * its own Pod only where the watch of Pods has not shown it, as without gossip; the controller looks for the old ConfigMap only if it has read the
-     * pools before it has made those of the values; the Lease is watched by who stands by, and for a moment at the start.
+     * Permissions that are needed but do not appear in the audit log. The API server checks the first two when a
+     * server-side apply creates an object, and logs the request as a patch. The speaker reads its own Pod only if its
+     * Pod watch has not shown it, for example without gossip.
      */
-    private static final Set<String> NOT_SEEN = Set.of(
-            "create ipaddresspools.metallb.io",
-            "create l2advertisements.metallb.io",
-            "get pods",
-            "get configmaps",
-            "list leases.coordination.k8s.io",
-            "watch leases.coordination.k8s.io");
+    private static final Set<String> NOT_SEEN =
+            Set.of("create ipaddresspools.metallb.io", "create l2advertisements.metallb.io", "get pods");
 
     private static final String POOLS = """
             ipAddressPools:
@@ -97,6 +93,8 @@ class RolesIT {
             speakers.forEach(speaker -> speaker.awaitReady(Duration.ofSeconds(60)));
 
             work();
+            startStandbyController();
+            removeAllPools();
 
             List<String> complaints = new ArrayList<>();
             check(rendered, Program.Kind.CONTROLLER, complaints);
@@ -107,12 +105,7 @@ class RolesIT {
 
     /** What makes each of them use each of its rights. */
     private void work() {
-        apply("""
-                apiVersion: v1
-                kind: Service
-                metadata: {name: web}
-                spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{port: 80}]}
-                """);
+        createService();
         await("an address", () -> !status().isEmpty());
         lab.endpoints().setReady("default", "web", lab.nodes());
         await("a status", () -> count("ServiceL2Status") == 1);
@@ -145,6 +138,39 @@ class RolesIT {
         await("the second pool is pruned", () -> count("IPAddressPool") == 2 && count("L2Advertisement") == 1);
         lab.kubernetes().services().inNamespace("default").withName("web").delete();
         await("no status", () -> count("ServiceL2Status") == 0);
+    }
+
+    /** A replica that is not the leader lists and watches the Lease. */
+    private void startStandbyController() {
+        Program standby = lab.startController(
+                "--pod-name=standby", "--port=7572", "--health-probe-port=0", "--status-page-port=0");
+        standby.awaitLog(line -> line.event().equals("standby"), Duration.ofSeconds(60));
+        awaitControllerRequest("watch", "leases");
+    }
+
+    /** Without any pool, the controller checks for the ConfigMap that configured MetalLB before 0.13. */
+    private void removeAllPools() {
+        install("ipAddressPools: []");
+        lab.kubernetes().resources(IPAddressPool.class).inNamespace(SYSTEM).delete();
+        createService();
+        awaitControllerRequest("get", "configmaps");
+    }
+
+    private void awaitControllerRequest(String verb, String resource) {
+        await(
+                "the controller's request to " + verb + " " + resource,
+                () -> lab.apiServer().audit(lab.user(Program.Kind.CONTROLLER)).stream()
+                        .anyMatch(request -> request.verb().equals(verb)
+                                && request.resource().equals(resource)));
+    }
+
+    private void createService() {
+        apply("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: web}
+                spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{port: 80}]}
+                """);
     }
 
     /** The speakers may still be behind the changes of the address, and delete the status that is edited here. */

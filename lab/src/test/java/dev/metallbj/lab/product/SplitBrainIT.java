@@ -83,7 +83,7 @@ class SplitBrainIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(3));
+        product = Product.start(Lab.withSharedApiServer().nodes(3));
         nodes = product.lab().nodes();
         segment = product.lab().segment();
         product.lab().apiServer().manifests().applyText(MANIFEST, "default", Map.of());

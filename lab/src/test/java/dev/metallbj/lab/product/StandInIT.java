@@ -90,7 +90,7 @@ class StandInIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(3));
+        product = Product.start(Lab.withSharedApiServer().nodes(3));
         lab = product.lab();
         nodes.addAll(lab.nodes());
         lab.apiServer().manifests().applyText(MANIFEST, "default", Map.of());

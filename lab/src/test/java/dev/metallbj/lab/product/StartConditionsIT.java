@@ -11,7 +11,6 @@ import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +48,7 @@ class StartConditionsIT {
 
     @BeforeAll
     static void build() {
-        lab = Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start();
+        lab = Lab.withSharedApiServer().nodes(1).start();
     }
 
     @ParameterizedTest
@@ -211,7 +210,6 @@ class StartConditionsIT {
     }
 
     private static void skipIf(Optional<String> reason) {
-        reason.ifPresent(text -> System.out.println("SKIPPED StartConditionsIT: " + text));
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
     }
 }

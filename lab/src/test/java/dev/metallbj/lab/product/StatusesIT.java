@@ -51,7 +51,7 @@ class StatusesIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(2).namespace(OPERATOR));
+        product = Product.start(Lab.withSharedApiServer().nodes(2).namespace(OPERATOR));
         List<Node> nodes = product.lab().nodes();
         owner = product.announceDns(IP);
         other = nodes.stream().filter(node -> !node.equals(owner)).findFirst().orElseThrow();

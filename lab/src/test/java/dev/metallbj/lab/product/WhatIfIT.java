@@ -44,7 +44,7 @@ class WhatIfIT {
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().nodes(4));
+        product = Product.start(Lab.withSharedApiServer().nodes(4));
         nodes = product.lab().nodes();
         apply("""
                 apiVersion: metallb.io/v1beta1

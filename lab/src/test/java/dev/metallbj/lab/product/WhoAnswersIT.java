@@ -54,7 +54,7 @@ class WhoAnswersIT {
     @BeforeAll
     void start() {
         // Nobody may have an address of a node on its loopback interface.
-        product = Product.start(Lab.builder().nodes(3).withoutDataPath());
+        product = Product.start(Lab.withSharedApiServer().nodes(3).withoutDataPath());
         nodes = product.lab().nodes();
         product.lab().apiServer().manifests().applyText(POOLS, "default", Map.of());
         product.awaitMembers(3);

@@ -11,6 +11,7 @@ import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,8 @@ class WithoutIpv4IT {
                 - port: 80
             """;
 
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
     @AutoClose
     private Product product;
 
@@ -87,6 +90,17 @@ class WithoutIpv4IT {
 
     @Test
     @Order(2)
+    void nodeKeepsTheAddressWhileItsSpeakerIsDown() {
+        product.speaker(announcer).process().kill();
+        assertTrue(Await.until(PATIENCE, () -> !product.answers(ip).isEmpty()));
+        assertEquals(List.of(mac(announcer)), product.answers(ip));
+        product.startSpeaker(announcer).awaitReady(START_TIMEOUT);
+        product.awaitMembers(3);
+        product.awaitAnsweredBy(ip, announcer, "eth0");
+    }
+
+    @Test
+    @Order(3)
     void anotherNodeTakesOverFromOneThatDies() throws IOException {
         announcer.host().unplug();
         List<Node> others = product.lab().nodes().stream()

@@ -11,7 +11,6 @@ import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
@@ -121,14 +120,10 @@ class PrometheusIT {
     @BeforeAll
     void start() throws IOException {
         if (Commands.find("prometheus").isEmpty()) {
-            System.out.println("SKIPPED PrometheusIT: no prometheus; Debian: apt-get install prometheus");
-            Assumptions.abort("no prometheus");
+            Assumptions.abort("the command prometheus is missing; install Prometheus");
         }
-        Router.unavailable().ifPresent(reason -> {
-            System.out.println("SKIPPED PrometheusIT: " + reason);
-            Assumptions.abort(reason);
-        });
-        lab = Lab.builder().nodes(2).crds(ProjectFiles.get("crds/manifests")).start();
+        Router.unavailable().ifPresent(reason -> Assumptions.abort(reason));
+        lab = Lab.withSharedApiServer().nodes(2).start();
         Node first = lab.nodes().getFirst();
         Node second = lab.nodes().getLast();
         controller = lab.startController();

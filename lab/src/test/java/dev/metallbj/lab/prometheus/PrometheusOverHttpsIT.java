@@ -37,8 +37,7 @@ class PrometheusOverHttpsIT {
     @Test
     void whoMayGetMetricsGetsThem() throws IOException {
         if (Commands.find("prometheus").isEmpty()) {
-            System.out.println("SKIPPED PrometheusOverHttpsIT: no prometheus; Debian: apt-get install prometheus");
-            Assumptions.abort("no prometheus");
+            Assumptions.abort("the command prometheus is missing; install Prometheus");
         }
         try (Lab lab =
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {

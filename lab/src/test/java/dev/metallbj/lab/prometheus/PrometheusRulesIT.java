@@ -25,8 +25,7 @@ class PrometheusRulesIT {
     @BeforeEach
     void promtool() {
         if (Commands.find("promtool").isEmpty()) {
-            System.out.println("SKIPPED PrometheusRulesIT: no promtool; Debian: apt-get install prometheus");
-            Assumptions.abort("no promtool");
+            Assumptions.abort("the command promtool is missing; install Prometheus");
         }
     }
 

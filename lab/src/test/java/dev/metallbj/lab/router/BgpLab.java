@@ -32,10 +32,7 @@ final class BgpLab implements AutoCloseable {
     private int hosts = 10;
 
     BgpLab(Lab.Builder builder) {
-        Router.unavailable().ifPresent(reason -> {
-            System.out.println("SKIPPED: " + reason);
-            abort(reason);
-        });
+        Router.unavailable().ifPresent(reason -> abort(reason));
         lab = builder.crds(ProjectFiles.get("crds/manifests")).start();
         objects = new BgpManifests(lab);
     }

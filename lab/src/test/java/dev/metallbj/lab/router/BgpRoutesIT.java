@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("router")
 class BgpRoutesIT {
     @AutoClose
     private BgpLab bgp;
@@ -40,7 +42,7 @@ class BgpRoutesIT {
 
     @BeforeAll
     void start() {
-        bgp = new BgpLab(Lab.builder().nodes(1));
+        bgp = new BgpLab(Lab.withSharedApiServer().nodes(1));
         node = bgp.lab.node("node-a");
         frr = new Frr(bgp.lab, bgp.host("frr"));
         bird = new Bird(bgp.lab, bgp.host("bird"));

@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Every kind of session with a real router, and what users are told when one does not come up. Each test has a router of its own. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("router")
 class BgpSessionsIT {
     private static final String ASNS = "myASN: 64512, peerASN: 64513, ";
     private static final String BASIC_AUTH = "kubernetes.io/basic-auth";
@@ -36,7 +38,7 @@ class BgpSessionsIT {
 
     @BeforeAll
     void start() {
-        bgp = new BgpLab(Lab.builder().nodes(2).withoutGossip());
+        bgp = new BgpLab(Lab.withSharedApiServer().nodes(2).withoutGossip());
         node = bgp.lab.node("node-a");
         bgp.objects.apply("BFDProfile", "patient", "receiveInterval: 1000, detectMultiplier: 30");
         bgp.startPrograms();

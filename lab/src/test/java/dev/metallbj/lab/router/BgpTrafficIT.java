@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("router")
 class BgpTrafficIT {
     private static final Set<String> ALL = Set.of("node-a", "node-b", "node-c");
     private static final Set<String> OTHERS = Set.of("node-b", "node-c");
@@ -45,7 +47,7 @@ class BgpTrafficIT {
 
     @BeforeAll
     void start() {
-        bgp = new BgpLab(Lab.builder().withoutGossip());
+        bgp = new BgpLab(Lab.withSharedApiServer().withoutGossip());
         node = bgp.lab.node("node-a");
         frr = new Frr(bgp.lab, bgp.host("frr"));
         bird = new Bird(bgp.lab, bgp.host("bird"));

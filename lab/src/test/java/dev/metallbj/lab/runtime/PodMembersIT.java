@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who is a member without gossip, where the speaker may not read Pods at first. */
+@Tag("api")
 class PodMembersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.lab.apiserver.ApiServer;
-import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
@@ -26,9 +26,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The controller counts addresses in the status of pools all the time; speakers must not decide about all Services for that. */
+@Tag("api")
 class PoolStatusIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";
@@ -41,8 +43,8 @@ class PoolStatusIT {
 
     @Test
     void aSpeakerReadsPoolsAgainWhenTheirSpecChangesAndNotTheirStatus() {
-        try (ApiServer server = ApiServer.builder().startOnLoopback()) {
-            server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
+        try (SharedApiServer shared = SharedApiServer.onLoopback()) {
+            ApiServer server = shared.server();
             server.manifests().applyText(POOL, NAMESPACE, Map.of("ADDRESSES", "192.0.2.0/28"));
             Metrics metrics = new Metrics();
             AtomicInteger read = new AtomicInteger();

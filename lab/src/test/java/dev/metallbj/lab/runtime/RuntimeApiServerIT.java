@@ -55,9 +55,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way to the API server, against a real one that is also killed. */
+@Tag("api")
 class RuntimeApiServerIT {
     private static final String NAMESPACE = "default";
     private static final String POOL = "metallb.io/ip-allocated-from-pool";

@@ -30,9 +30,11 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a speaker finds the others, while nothing else can be read: this API server does not know our custom resources. */
+@Tag("api")
 class SpeakerPodsIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";

@@ -19,12 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A watch that asks for a version the API server no longer has (410 Gone) is told so, every time. Each restart of an API server does this to every
  * watch; over HTTP/2 one in fifty left the client in a deadlock.
  */
+@Tag("api")
 class WatchGoneIT {
 
     /** With one chance in fifty each, all would pass by luck once in 400 runs. */
