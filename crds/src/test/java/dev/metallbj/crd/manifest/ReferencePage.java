@@ -124,7 +124,8 @@ final class ReferencePage {
         int begin = page.indexOf(mark);
         int end = page.indexOf(END, begin + mark.length());
         if (begin < 0 || end < 0) {
-            throw new IllegalStateException("docs/reference/configuration.md has no place " + mark.strip() + " ... " + END);
+            throw new IllegalStateException(
+                    "docs/reference/configuration.md has no place " + mark.strip() + " ... " + END);
         }
         return page.substring(0, begin + mark.length())
                 + "\n| field | type | default | meaning |\n|---|---|---|---|\n"
