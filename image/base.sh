@@ -1,17 +1,18 @@
 #!/usr/bin/env bash
-# Makes the base of the image from Debian's packages, as a root file system in FILE.tar; prints its path.
-# It holds a shell, the C library, libpcap and what those need: no package manager, nothing else to run.
-# The packages with their versions are listed in FILE.packages.
+# Builds the base image's root file system from Debian 13 packages as FILE.tar, and prints its path.
+# It contains a shell, libpcap, the libraries that a JVM needs and their dependencies, but no package manager.
+# FILE.packages lists the packages and their versions.
 #
 # Usage: image/base.sh FILE.tar [ARCHITECTURE]
-# Needs root and mmdebstrap. SOURCE_DATE_EPOCH is the time of all files.
+# Needs root and mmdebstrap. SOURCE_DATE_EPOCH sets the timestamp of all files.
 set -euo pipefail
 out=$(realpath -m "$1")
 architecture=${2:-$(dpkg --print-architecture)}
-suite=bookworm
-packages=base-files,dash,libc6,libpcap0.8
-# What only the scripts of packages want, and they are not run: nothing here calls a package manager.
-unused=' debianutils dpkg libacl1 libbz2-1.0 libmd0 libpcre2-8-0 libselinux1 mawk tar '
+suite=trixie
+# A runtime linked from Debian's JDK needs libstdc++ and zlib; Temurin has them built in.
+packages=base-files,dash,libc6,libpcap0.8t64,libstdc++6,zlib1g
+# Dependencies that only the packages' maintainer scripts use. Those scripts are never run.
+unused=' debianutils mawk '
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -21,7 +22,7 @@ mmdebstrap --quiet --variant=extract --architectures="$architecture" --format=di
   --extract-hook="cp \"\$1\"/var/cache/apt/archives/*.deb '$work/debs'" "$suite" "$root" >"$work/log" 2>&1 \
   || { cat "$work/log" >&2; exit 1; }
 
-status=$root/var/lib/dpkg/status.d # read by programs that look for known weaknesses, where there is no database of dpkg
+status=$root/var/lib/dpkg/status.d # vulnerability scanners read this when there is no dpkg database
 mkdir -p "$status"
 : >"$work/packages"
 for deb in "$work"/debs/*.deb; do
@@ -32,13 +33,14 @@ for deb in "$work"/debs/*.deb; do
     done < <(dpkg-deb --fsys-tarfile "$deb" | tar -t)
   else
     dpkg-deb -f "$deb" >"$status/$name"
-    dpkg-deb -W --showformat='${Package} ${Version} ${Architecture} ${source:Package} ${source:Version}\n' "$deb" >>"$work/packages"
+    dpkg-deb -W --showformat='${Package} ${Version} ${Architecture} ${source:Package} ${source:Version}\n' \
+      "$deb" >>"$work/packages"
   fi
 done
 
 cd "$root"
 rm -rf dev/* etc/{apt,cron.daily,dpkg,fstab,hostname,logrotate.d,resolv.conf} lib/systemd \
-  usr/lib/*/gconv usr/share/{bug,lintian,locale,man} var/{cache,log} var/lib/apt
+  usr/lib/*/gconv usr/share/{bug,gcc,gdb,lintian,locale,man} var/{cache,log} var/lib/apt
 find usr/share/doc -type f ! -name copyright -delete
 find . -xdev -mindepth 1 -depth -type d -empty -delete
 mkdir -p dev etc proc root run sys tmp var/tmp

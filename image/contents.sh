@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints what takes what in an image built by image/build.sh, as a table in Markdown. Megabytes are of 1,000,000 bytes.
+# Prints the sizes of an image's layers and largest parts as Markdown tables. 1 MB is 1,000,000 bytes.
 #
 # Usage: image/contents.sh ARCHIVE
 set -euo pipefail
@@ -16,36 +16,36 @@ mapfile -t layers < <(digests "$manifest" | tail -n +2)
 
 megabytes() { awk -v bytes="$1" 'BEGIN { printf "%.1f", bytes / 1000000 }'; }
 unpacked() { gzip -dc "$1" | tar -tv | awk '$1 !~ /^h/ { sum += $3 } END { print sum + 0 }'; }
-inside() { find "$@" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum + 0 }'; }
+size_of() { find "$@" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum + 0 }'; }
 
 packed_sum=0
-over_base=0
-echo '| layer | unpacked, MB | compressed, MB |'
+unpacked_sum=0
+echo '| Layer | Unpacked (MB) | Compressed (MB) |'
 echo '|---|---|---|'
 for i in "${!layers[@]}"; do
   file=$(blob "${layers[$i]}")
   bytes=$(unpacked "$file")
   case $((${#layers[@]} - i)) in
-    1) what='AOT caches of both programs' ;;
-    2) what='our jars, start scripts' ;;
-    3) what="libraries, JNA's native library" ;;
-    4) what='Java runtime' ;;
-    *) what=base ;;
+    1) layer='AOT caches' ;;
+    2) layer='project jars and start scripts' ;;
+    3) layer=libraries ;;
+    4) layer='Java runtime' ;;
+    *) layer=base ;;
   esac
   [ "$bytes" -gt 0 ] || continue
-  [ "$what" = base ] || over_base=$((over_base + bytes))
+  unpacked_sum=$((unpacked_sum + bytes))
   packed=$(stat -c %s "$file")
   packed_sum=$((packed_sum + packed))
-  echo "| $what | $(megabytes "$bytes") | $(megabytes "$packed") |"
+  echo "| $layer | $(megabytes "$bytes") | $(megabytes "$packed") |"
 done
-echo "| all, unpacked without the base | $(megabytes "$over_base") | $(megabytes "$packed_sum") |"
+echo "| total | $(megabytes "$unpacked_sum") | $(megabytes "$packed_sum") |"
 echo
-echo '| inside | MB |'
+echo '| Part | Size (MB) |'
 echo '|---|---|'
-echo "| the JVM itself (libjvm.so) | $(megabytes "$(inside "$context/java/lib/server")") |"
-echo "| classes of the JDK | $(megabytes "$(inside "$context/java/lib/modules")") |"
-echo "| Kubernetes client and its model | $(megabytes "$(inside "$context/libraries" -name 'kubernetes-*')") |"
-echo "| other libraries | $(megabytes "$(inside "$context/libraries" ! -name 'kubernetes-*')") |"
-echo "| our jars | $(megabytes "$(inside "$context/programs" -name '*.jar')") |"
-echo "| AOT cache of the controller | $(megabytes "$(inside "$context/aot/controller.aot")") |"
-echo "| AOT cache of the speaker | $(megabytes "$(inside "$context/aot/speaker.aot")") |"
+echo "| JVM (libjvm.so) | $(megabytes "$(size_of "$context/java/lib/server")") |"
+echo "| JDK classes | $(megabytes "$(size_of "$context/java/lib/modules")") |"
+echo "| Kubernetes client and its model | $(megabytes "$(size_of "$context/libraries" -name 'kubernetes-*')") |"
+echo "| other libraries | $(megabytes "$(size_of "$context/libraries" ! -name 'kubernetes-*')") |"
+echo "| project jars | $(megabytes "$(size_of "$context/programs" -name '*.jar')") |"
+echo "| controller AOT cache | $(megabytes "$(size_of "$context/aot/controller.aot")") |"
+echo "| speaker AOT cache | $(megabytes "$(size_of "$context/aot/speaker.aot")") |"

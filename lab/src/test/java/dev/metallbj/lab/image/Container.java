@@ -3,22 +3,26 @@ package dev.metallbj.lab.image;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.run.Run;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A container of the image, made by runc as containerd would: read-only root, a tmpfs on /tmp, the network of a node. One thread. */
 final class Container implements AutoCloseable {
@@ -56,20 +60,20 @@ final class Container implements AutoCloseable {
         this.child = child;
     }
 
-    /** Starts one; returns at once. */
-    static Container start(Lab lab, UnpackedImage image, Namespace namespace, Spec spec) throws IOException {
-        String id = "lab-" + lab.run().id() + "-" + spec.name;
-        Path bundle = Files.createDirectory(lab.run().folder().resolve("bundle-" + spec.name));
+    /** Starts a container without waiting for it. */
+    static Container start(Run run, Processes processes, UnpackedImage image, Namespace namespace, Spec spec)
+            throws IOException {
+        String id = "lab-" + run.id() + "-" + spec.name;
+        Path bundle = Files.createDirectory(run.folder().resolve("bundle-" + spec.name));
         Commands.run("runc", "spec", "--bundle", bundle.toString());
         Path config = bundle.resolve("config.json");
         ObjectNode json = (ObjectNode) JSON.readTree(config.toFile());
         configure(json, image, namespace, spec);
         JSON.writeValue(config.toFile(), json);
-        Path state = lab.run().folder().resolve("runc");
+        Path state = run.folder().resolve("runc");
         // Otherwise runc would switch a container's root cgroup to threaded mode, which rules out memory limits.
         CgroupHierarchy.prepareRoot();
-        Child child = lab.processes()
-                .start(Command.of(
+        Child child = processes.start(Command.of(
                         spec.name,
                         List.of("runc", "--root", state.toString(), "run", "--bundle", bundle.toString(), id)));
         return new Container(id, state, namespace, child);
@@ -142,9 +146,29 @@ final class Container implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** What it has printed. */
-    List<LogLine> log() throws IOException {
-        return Files.readAllLines(child.log()).stream().map(LogLine::parse).toList();
+    /** Returns the lines logged so far. */
+    List<LogLine> log() {
+        try {
+            return Files.readAllLines(child.log()).stream().map(LogLine::parse).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Waits for a matching log line and returns it.
+     *
+     * @throws IllegalStateException if the container exits or the wait times out; the message includes the log
+     */
+    LogLine awaitLog(Predicate<LogLine> condition) {
+        Await.until(READY_LIMIT, () -> !child.isAlive() || find(condition).isPresent());
+        return find(condition)
+                .orElseThrow(() ->
+                        new IllegalStateException(child + " did not log the expected line:\n" + child.logTail(30)));
+    }
+
+    private Optional<LogLine> find(Predicate<LogLine> condition) {
+        return log().stream().filter(condition).findFirst();
     }
 
     /** SIGTERM, as the kubelet sends it; returns what the program ended with. */

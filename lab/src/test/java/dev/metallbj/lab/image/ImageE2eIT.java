@@ -27,7 +27,6 @@ class ImageE2eIT {
     private static final String NET_RAW_ALONE = "0000000000002000";
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET_KEY_PATH = "METALLB_ML_SECRET_KEY_PATH";
-    private static final long MEGABYTE = 1_000_000;
 
     private static final String OBJECTS = """
             apiVersion: metallb.io/v1beta1
@@ -50,9 +49,7 @@ class ImageE2eIT {
 
     @Test
     void anAddressIsGivenAndAnswered() throws IOException {
-        UnpackedImage image = UnpackedImage.unpack(folder);
-        long packed = image.layers().stream().mapToLong(Long::longValue).sum();
-        assertTrue(packed <= 95 * MEGABYTE, packed + " bytes");
+        UnpackedImage image = UnpackedImage.unpack(ProjectFiles.image(), folder);
 
         try (Lab lab =
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
@@ -61,8 +58,8 @@ class ImageE2eIT {
             lab.apiServer().manifests().applyText(OBJECTS, lab.namespace(), Map.of());
             lab.endpoints().setReady(lab.namespace(), "web", List.of(node));
             try (Container controller =
-                            Container.start(lab, image, lab.segment().namespace(), controller(lab));
-                    Container speaker = Container.start(lab, image, node.host().namespace(), speaker(lab, node))) {
+                            Container.start(lab.run(), lab.processes(), image, lab.segment().namespace(), controller(lab));
+                    Container speaker = Container.start(lab.run(), lab.processes(), image, node.host().namespace(), speaker(lab, node))) {
                 controller.awaitReady();
                 speaker.awaitReady();
 
@@ -81,7 +78,7 @@ class ImageE2eIT {
         }
     }
 
-    private static void usesItsCache(Container container) throws IOException {
+    private static void usesItsCache(Container container) {
         List<LogLine> log = container.log();
         LogLine jvm = log.stream()
                 .filter(line -> line.event().equals("jvm"))

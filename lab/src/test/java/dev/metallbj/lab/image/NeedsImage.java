@@ -2,6 +2,7 @@ package dev.metallbj.lab.image;
 
 import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -34,9 +35,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
         }
 
         private static Optional<String> noImage() {
-            return Files.exists(UnpackedImage.archive())
+            return Files.exists(ProjectFiles.image())
                     ? Optional.empty()
-                    : Optional.of("there is no " + UnpackedImage.archive() + "; make image makes it");
+                    : Optional.of("there is no " + ProjectFiles.image() + "; make image makes it");
         }
 
         private static Optional<String> noRunc() {

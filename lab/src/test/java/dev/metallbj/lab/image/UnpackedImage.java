@@ -3,7 +3,6 @@ package dev.metallbj.lab.image;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,16 +18,11 @@ import java.util.List;
 record UnpackedImage(Path root, List<Long> layers) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Where {@code make image} leaves it. */
-    static Path archive() {
-        return ProjectFiles.image();
-    }
-
-    /** Unpacks the archive below an empty folder. Nothing in it deletes a file of a layer below, which this would not follow. */
-    static UnpackedImage unpack(Path folder) throws IOException {
+    /** Unpacks an OCI archive into a directory. Whiteouts are not applied; the project's own layers have none. */
+    static UnpackedImage unpack(Path archive, Path folder) throws IOException {
         Path blobs = Files.createDirectory(folder.resolve("archive"));
         Path root = Files.createDirectory(folder.resolve("rootfs"));
-        Commands.run("tar", "-xf", archive().toString(), "-C", blobs.toString());
+        Commands.run("tar", "-xf", archive.toString(), "-C", blobs.toString());
         JsonNode manifest = JSON.readTree(
                 blob(blobs, JSON.readTree(blobs.resolve("index.json").toFile()).at("/manifests/0"))
                         .toFile());

@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# Sourced by image/build.sh: the training run that creates the AOT caches of the controller and the speaker.
+
+# Creates DIRECTORY/opt/metallb/aot/{controller,speaker}.aot.
+train() { # train DIRECTORY
+  local training=${TRAINING:-}
+  [ -n "$training" ] || { can_train_in_cluster && training=cluster || training=alone; }
+  log "training the AOT caches (TRAINING=$training)"
+  case $training in
+    cluster)
+      lab/apiserver/build.sh >/dev/null
+      "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
+        -XX:TieredStopAtLevel=1 -Dmetallb.dist="$1/programs" \
+        -cp "lab/target/metallb-lab-$version.jar:lab/target/lab/lib/*" dev.metallbj.lab.training.Training >&2
+      ;;
+    alone)
+      train_alone controller "$1/opt/metallb" --webhook-port=0 &
+      local controller=$!
+      train_alone speaker "$1/opt/metallb"
+      wait $controller
+      ;;
+    *) log "TRAINING=$training is invalid: use cluster or alone"; exit 2 ;;
+  esac
+}
+
+can_train_in_cluster() {
+  [ "$architecture" = "$host" ] || { log "training without an API server: the components are emulated"; return 1; }
+  [ "$(id -u)" -eq 0 ] || { log "training without an API server: the lab needs root"; return 1; }
+  lab/apiserver/build.sh >/dev/null || { log "training without an API server: none could be installed"; return 1; }
+}
+
+# Runs a component until its first API request has failed. By then it has loaded two thirds of its classes.
+train_alone() { # train_alone COMPONENT HOME [FLAG...]
+  local component=$1 home=$2 pid i isolate=()
+  shift 2
+  local files=$work/training-$component
+  rm -rf "$files"
+  mkdir "$files"
+  # Keeps the component off the build machine's network, where the user is allowed to.
+  ! unshare --net true 2>/dev/null || isolate=(unshare --net)
+  # A token file, as in a Pod: the classes that parse a kubeconfig would otherwise be loaded at every start.
+  printf 'none' >"$files/token"
+  KUBECONFIG='' KUBERNETES_AUTH_TRYKUBECONFIG=false KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN=$files/token \
+    KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=1 METALLB_NODE_NAME=none \
+    JAVA_OPTS="-XX:AOTMode=record -XX:AOTConfiguration=$files/classes" \
+    "${isolate[@]}" "$home/bin/metallb-$component" --namespace=none --port=0 --health-probe-port=0 "$@" \
+    >"$files/log" 2>&1 &
+  pid=$!
+  for ((i = 0; i < 240; i++)); do
+    sleep 0.5
+    # Only the warning about a failed watch has this key.
+    ! grep -q '"synced":' "$files/log" || break
+    kill -0 $pid 2>/dev/null || { cat "$files/log" >&2; exit 1; }
+  done
+  sleep 3
+  kill -TERM $pid
+  wait $pid || { cat "$files/log" >&2; exit 1; }
+  # The start scripts of earlier releases (lab/previous/build.sh) do not disable adapter caching themselves.
+  JAVA_OPTS="-XX:AOTMode=create -XX:AOTConfiguration=$files/classes -XX:AOTCache=$files/cache -XX:-AOTAdapterCaching" \
+    "$home/bin/metallb-$component" >"$files/log" 2>&1 || { cat "$files/log" >&2; exit 1; }
+  mv "$files/cache" "$home/aot/$component.aot"
+  rm -r "$files"
+}
