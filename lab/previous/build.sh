@@ -1,24 +1,55 @@
 #!/usr/bin/env bash
-# Builds the release before from its commit, once: image.tar and the chart in the cache folder; prints that folder.
-# It is what `helm rollback` goes back to. Needs the commit in this clone, and what `make image` needs.
+# Builds an earlier release for the upgrade and rollback tests, and prints the cache directory that contains it:
+# chart/ and image.tar, which is named localhost/metallb-java:before. Does nothing if the release is already cached.
+#
+# The jars, start scripts and chart come from the release's commit. The current image scripts package them, because a
+# release's own build takes much longer. docs/development/image.md lists the differences from the released image.
+#
+# Usage: lab/previous/build.sh [COMMIT]
+#   COMMIT  f5da388b (the default) or 65ebaca
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-commit=65ebaca
+commit=${1:-f5da388b}
+[[ $commit =~ ^[0-9a-f]{7,40}$ ]] || { echo "$0: $commit is not a commit hash: use f5da388b or 65ebaca" >&2; exit 2; }
 dir=${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/release-$commit
 [ ! -e "$dir/image.tar" ] || { echo "$dir"; exit; }
-git cat-file -e "$commit^{commit}" 2>/dev/null || { echo "$0: this clone has no commit $commit; git fetch --unshallow brings it" >&2; exit 2; }
+git cat-file -e "$commit^{commit}" 2>/dev/null \
+  || { echo "$0: commit $commit is not in this clone: run git fetch --unshallow" >&2; exit 2; }
+JAVA_HOME=$(lab/setup/jdk.sh)
+export JAVA_HOME
+source=$dir/source
+
+build_jars() {
+  # 65ebaca has no property that turns off the static analysis.
+  sed -i 's|<arg>-Xplugin:ErrorProne.*</arg>||' "$source/pom.xml"
+  # shellcheck disable=SC2086 # MAVEN_ARGS is a list
+  (cd "$source" && MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
+    mvn -B -ntp -q ${MAVEN_ARGS:-} -T 2 package -pl controller,speaker -am \
+    -Dmaven.test.skip=true -Danalysis=-Xdiags:compact)
+}
+
+build_image() {
+  cp -p image/*.sh image/Containerfile "$source/image"
+  cp lab/setup/jdk.sh lab/setup/version.sh "$source/lab/setup"
+  # Reuse the base image of `make image` if there is one.
+  mkdir -p "$source/target/image"
+  [ ! -e target/image/base.tar ] || cp -p target/image/base.* "$source/target/image"
+  IMAGE=localhost/metallb-java:before TRAINING=alone PROCESSOR='' "$source/image/build.sh"
+}
+
 mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
 if [ ! -e "$dir/image.tar" ]; then
-  echo "building the release before ($commit), some minutes ..." >&2
-  rm -rf "$dir/source"
-  mkdir "$dir/source"
-  git archive "$commit" | tar -x -C "$dir/source"
-  make -C "$dir/source" image IMAGE=localhost/metallb-java:before >"$dir/log" 2>&1 9>&- || { tail -n 20 "$dir/log" >&2; exit 1; }
-  rm -rf "$dir/chart"
-  cp -r "$dir/source/helm/metallb" "$dir/chart"
-  mv "$dir"/source/target/image/metallb-java-*.tar "$dir/image.tar"
-  rm -rf "$dir/source"
+  echo "building release $commit (about two minutes)" >&2
+  rm -rf "$source" "$dir/chart"
+  mkdir "$source"
+  git archive "$commit" | tar -x -C "$source"
+  trap 'tail -n 20 "$dir/log" >&2' EXIT
+  (build_jars; build_image) >"$dir/log" 2>&1 9>&-
+  trap - EXIT
+  cp -r "$source/helm/metallb" "$dir/chart"
+  mv "$source"/target/image/metallb-java-*.tar "$dir/image.tar"
+  rm -rf "$source"
 fi
 echo "$dir"

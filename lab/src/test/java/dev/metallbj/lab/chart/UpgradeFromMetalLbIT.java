@@ -28,13 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This chart over MetalLB's, and back: Helm patches what has the same name, deletes what is not rendered any more, and would so delete custom resources
- * with their definitions. Also over the chart that was released first, and back.
+ * with their definitions. Also over the charts of this project's earlier releases, and back.
  */
 @Tag("chart")
 class UpgradeFromMetalLbIT {
-    /** Had {@code conversion: {strategy: None}}, and no webhook for it. */
-    private static final String RELEASED = "65ebaca";
-
     @TempDir
     static Path folder = Path.of("");
 
@@ -118,14 +115,26 @@ class UpgradeFromMetalLbIT {
         objects.assertKept();
     }
 
-    /** What the controller has written in the meantime is in nobody's way. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    void fromTheChartThatWasReleasedFirstAndBack(int version) {
+    void upgradeFromF5da388bAndRollBack(int version) {
+        upgradeAndRollBack("f5da388b", "Webhook [v1]", version);
+    }
+
+    /** The chart of 65ebaca has no conversion webhook. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    @Tag("release")
+    void upgradeFrom65ebacaAndRollBack(int version) {
+        upgradeAndRollBack("65ebaca", "None", version);
+    }
+
+    /** Fields that the controller writes after the upgrade must not make the rollback conflict. */
+    private static void upgradeAndRollBack(String commit, String conversion, int version) {
         Helm helm = cluster.helm(version);
-        helm.run("install", "metallb", released(), "-n", SYSTEM);
+        helm.run("install", "metallb", released(commit), "-n", SYSTEM);
         UsersObjects objects = UsersObjects.create(cluster);
-        assertEquals("None", cluster.conversion());
+        assertEquals(conversion, cluster.conversion());
 
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
         cluster.assertOurs();
@@ -133,7 +142,7 @@ class UpgradeFromMetalLbIT {
                 .contains("bgppeers"));
         cluster.controllerStarts();
         helm.run("rollback", "metallb", "-n", SYSTEM);
-        assertEquals("None", cluster.conversion());
+        assertEquals(conversion, cluster.conversion());
         objects.assertKept();
     }
 
@@ -179,16 +188,16 @@ class UpgradeFromMetalLbIT {
     }
 
     /** From the repository's history; a copy without it skips the test. */
-    private static String released() {
-        Path archive = folder.resolve("released.tar");
+    private static String released(String commit) {
+        Path archive = folder.resolve(commit + ".tar");
         try {
             String root = ProjectFiles.root().toString();
-            Commands.run("git", "-C", root, "archive", "-o", archive.toString(), RELEASED, "helm/metallb");
+            Commands.run("git", "-C", root, "archive", "-o", archive.toString(), commit, "helm/metallb");
         } catch (CommandException | UncheckedIOException absent) {
-            Assumptions.abort("this clone has no commit " + RELEASED + "; run git fetch --unshallow");
+            Assumptions.abort("this clone has no commit " + commit + "; run git fetch --unshallow");
         }
         try {
-            Path target = Files.createDirectories(folder.resolve("released"));
+            Path target = Files.createDirectories(folder.resolve(commit));
             Commands.run("tar", "-xf", archive.toString(), "-C", target.toString());
             return target.resolve("helm/metallb").toString();
         } catch (IOException e) {

@@ -27,11 +27,13 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a stranger gets: a version is published to a real registry, and a real cluster installs it by its name alone. */
+/** Publishes a version to a real registry, and installs it from there on a real cluster. */
 @NeedsCluster
+@Tag("release")
 class ReleaseE2eIT {
     private static final String REGISTRY = Registry.ADDRESS + "/you";
     private static final String IMAGE = "you/metallb-java";

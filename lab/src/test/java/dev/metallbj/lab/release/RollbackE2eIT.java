@@ -15,62 +15,97 @@ import dev.metallbj.lab.router.ClusterRouter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * From the release before to this one and back, while a client uses the Service: what this one has stored does not disturb the one before, and the address moves no more often than in a
- * rolling update of the one before.
+ * Upgrades from each earlier release and rolls back while a client uses a Service. No request is lost, the Service
+ * keeps its IP, and the IP moves between nodes no more often than in a rolling update of the earlier release.
  */
 @NeedsCluster
 class RollbackE2eIT {
-    /** So long two may answer while an address moves: the machine's two cores have three speakers, a client and the rest of the cluster to run. */
-    private static final Duration TWICE = Duration.ofMillis(200);
+    /** How long two nodes may both reply while an IP moves. The whole cluster and the client share two cores. */
+    private static final Duration OVERLAP_LIMIT = Duration.ofMillis(200);
 
-    /** The release before moves an address away from a speaker that is replaced, and back. */
-    private static final int MOVES = 2;
+    /** 65ebaca moves an IP away from a speaker that is being replaced, and then back. */
+    private static final int MOVES_WITHOUT_STAND_IN = 2;
 
-    /** Ten seconds after the last speaker of the release before the election has this one's rules, and ten seconds later the address a home. */
-    private static final Duration SETTLED = Duration.ofSeconds(25);
+    /** The election rules change 10 s after the last 65ebaca speaker leaves; the IP gets a home node 10 s later. */
+    private static final Duration ELECTION_CHANGE_TIME = Duration.ofSeconds(25);
+
+    private static final int NODES = 3;
 
     @Test
-    void anAddressStaysAndNobodyLosesARequest() {
-        Path before = BuildScript.run("lab/previous/build.sh");
-        List<Path> images = List.of(ProjectFiles.image(), before.resolve("image.tar"));
-        try (Cluster cluster = Cluster.start(3, images, step -> {})) {
+    void upgradeFromF5da388bAndRollbackDoNotMoveTheIp() {
+        Path release = BuildScript.run("lab/previous/build.sh", "f5da388b");
+        try (Cluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
-            installation.applyService();
-            installation.installFrom(before.resolve("chart").toString(), "--set", "image.tag=before");
-            installation.applyPool();
-            String ip = installation.awaitAddress();
-            installation.awaitAnnouncer(ip);
+            String ip = install(installation, release);
+            ClusterRouter router = new ClusterRouter(cluster, installation);
+            router.awaitNodes(ip, NODES);
+            Disturbances disturbances = new Disturbances(cluster, installation, ip);
+
+            assertMoves(0, "upgrade", upgrade(disturbances));
+            assertEquals(ip, installation.awaitAddress());
+            router.awaitNodes(ip, NODES);
+
+            assertMoves(0, "rollback", disturbances.rollBack());
+            router.awaitNodes(ip, NODES);
+            assertEquals(ip, installation.awaitAddress());
             installation.get(ip);
-            // The release before stores these objects, and only this one acts on them.
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void upgradeFrom65ebacaAndRollbackLoseNoRequest() {
+        Path release = BuildScript.run("lab/previous/build.sh", "65ebaca");
+        try (Cluster cluster = startCluster(release)) {
+            Installation installation = new Installation(cluster);
+            String ip = install(installation, release);
+            // 65ebaca stores the BGP objects but does not act on them.
             ClusterRouter router = new ClusterRouter(cluster, installation);
             Disturbances disturbances = new Disturbances(cluster, installation, ip);
 
-            expectMoves(MOVES, "speakers of the release before restarted", disturbances.restartSpeakers());
-            expectMoves(
-                    MOVES,
-                    "upgrade",
-                    disturbances.upgradeFrom(ProjectFiles.get("helm/metallb").toString(), "--reset-values"));
-            expectMoves(0, "the new rules begin to hold", disturbances.none(SETTLED));
+            assertMoves(MOVES_WITHOUT_STAND_IN, "restart of the 65ebaca speakers", disturbances.restartSpeakers());
+            assertMoves(MOVES_WITHOUT_STAND_IN, "upgrade", upgrade(disturbances));
+            assertMoves(0, "change of the election rules", disturbances.none(ELECTION_CHANGE_TIME));
             assertEquals(ip, installation.awaitAddress());
+            router.awaitNodes(ip, NODES);
 
-            router.awaitNodes(ip, 3);
-            expectMoves(MOVES, "rollback", disturbances.rollBack());
+            assertMoves(MOVES_WITHOUT_STAND_IN, "rollback", disturbances.rollBack());
             router.awaitNodes(ip, 0);
             assertEquals(ip, installation.awaitAddress());
             installation.get(ip);
         }
     }
 
-    private static void expectMoves(int most, String deed, Disturbance seen) {
-        AnswerReport answers = seen.arp();
-        int moves = answers.owners().size() - 1;
-        String story = answers.story(answers.questions().getFirst().sentAt());
-        System.out.println(deed + ": " + moves + " moves; " + seen + "; " + story);
+    private static Cluster startCluster(Path release) {
+        return Cluster.start(NODES, List.of(ProjectFiles.image(), release.resolve("image.tar")), step -> {});
+    }
+
+    /** Installs the earlier release and returns the Service's IP once it is reachable. */
+    private static String install(Installation installation, Path release) {
+        installation.applyService();
+        installation.installFrom(release.resolve("chart").toString(), "--set", "image.tag=before");
+        installation.applyPool();
+        String ip = installation.awaitAddress();
+        installation.awaitAnnouncer(ip);
+        installation.get(ip);
+        return ip;
+    }
+
+    private static Disturbance upgrade(Disturbances disturbances) {
+        return disturbances.upgradeFrom(ProjectFiles.get("helm/metallb").toString(), "--reset-values");
+    }
+
+    private static void assertMoves(int limit, String step, Disturbance seen) {
+        AnswerReport replies = seen.arp();
+        int moves = replies.owners().size() - 1;
+        String timeline = replies.story(replies.questions().getFirst().sentAt());
+        System.out.println(step + ": " + moves + " moves; " + seen + "; " + timeline);
         assertTrue(seen.lostNothing(), seen::toString);
-        assertTrue(moves <= most, () -> deed + ": " + moves + " moves, " + most + " at most; " + story);
-        assertTrue(answers.longestDoubled().compareTo(TWICE) < 0, story);
+        assertTrue(moves <= limit, () -> step + ": " + moves + " moves, expected at most " + limit + "; " + timeline);
+        assertTrue(replies.longestDoubled().compareTo(OVERLAP_LIMIT) < 0, timeline);
     }
 }
