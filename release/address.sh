@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Writes into README and docs where this copy of the project is published, in place of the placeholder.
+# Replaces the placeholder registry in the README and the docs with the one that the project was published to.
 #
 # Usage: release/address.sh REGISTRY
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-pages=(README.md docs/*/*.md)
+pages=(README.md docs/*.md docs/*/*.md)
 sed -i -e "s|oci://[^ ]*/metallb\b|oci://$1/metallb|" -e '/^<!-- not published -->$/,/^<!-- end -->$/d' "${pages[@]}"
-[ -z "$(git status --porcelain "${pages[@]}" 2>/dev/null)" ] || echo "README and docs name $1 now; commit them" >&2
+[ -z "$(git status --porcelain "${pages[@]}" 2>/dev/null)" ] \
+  || echo "the README and the docs now refer to $1; commit the changes" >&2

@@ -1,24 +1,25 @@
 #!/usr/bin/env bash
-# Leaves the image for one processor in target/release/images/PROCESSOR.tar, an OCI archive, with its bill of materials beside it. That for this machine's
-# processor is the one of `make image`. One for another processor stays if it was made of the same commit, here or on such a machine.
+# Stores the image for one CPU architecture, and its SBOM, as target/release/images/ARCHITECTURE.{tar,cdx.json}.
+# The image for the host's architecture is the one from `make image`. An image for the other architecture is
+# cross-built, unless one from the same commit is already there, for example from a native build.
 #
-# Usage: release/image.sh [PROCESSOR]
-#   PROCESSOR  amd64 or arm64; default: this machine's. The other one is made under emulation, which takes some minutes
+# Usage: release/image.sh [ARCHITECTURE]
+#   ARCHITECTURE  amd64 or arm64; default: the host's
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-own=$(dpkg --print-architecture)
-processor=${1:-$own}
+host=$(dpkg --print-architecture)
+architecture=${1:-$host}
 images=target/release/images
 commit=$(git describe --always --abbrev=40 --exclude='*' --dirty 2>/dev/null || echo unknown)
-made=target/image
-if [ "$processor" != "$own" ]; then
-  [[ $commit == *-dirty ]] || [ "$commit" != "$(cat "$images/$processor.commit" 2>/dev/null)" ] || exit 0
+output=target/image
+if [ "$architecture" != "$host" ]; then
+  [[ $commit == *-dirty ]] || [ "$commit" != "$(cat "$images/$architecture.commit" 2>/dev/null)" ] || exit 0
   lab/setup/packages.sh image emulation
-  made=$made-$processor
-  PROCESSOR=$processor image/build.sh
+  output=$output-$architecture
+  PROCESSOR=$architecture image/build.sh
 fi
 mkdir -p "$images"
 version=$(lab/setup/version.sh)
-cp "$made/metallb-java-$version.tar" "$images/$processor.tar"
-cp "$made/metallb-java-$version.cdx.json" "$images/$processor.cdx.json"
-echo "$commit" >"$images/$processor.commit"
+cp "$output/metallb-java-$version.tar" "$images/$architecture.tar"
+cp "$output/metallb-java-$version.cdx.json" "$images/$architecture.cdx.json"
+echo "$commit" >"$images/$architecture.commit"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Brings the checksum of one of a release's files into the SHA256SUMS beside it; the others stay as they are. Where there is none, nothing was released,
-# and make release writes them all.
+# Adds or updates the checksum of one release file in the SHA256SUMS file next to it.
+# Does nothing if SHA256SUMS does not exist yet, because `make release` writes all checksums.
 #
 # Usage: release/sum.sh FILE
 set -euo pipefail
