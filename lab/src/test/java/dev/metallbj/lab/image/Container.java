@@ -74,8 +74,7 @@ final class Container implements AutoCloseable {
         // Otherwise runc would switch a container's root cgroup to threaded mode, which rules out memory limits.
         CgroupHierarchy.prepareRoot();
         Child child = processes.start(Command.of(
-                        spec.name,
-                        List.of("runc", "--root", state.toString(), "run", "--bundle", bundle.toString(), id)));
+                spec.name, List.of("runc", "--root", state.toString(), "run", "--bundle", bundle.toString(), id)));
         return new Container(id, state, namespace, child);
     }
 

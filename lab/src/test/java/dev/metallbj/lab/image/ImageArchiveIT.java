@@ -61,8 +61,7 @@ class ImageArchiveIT {
     void releaseImageHasTheSameForItsArchitecture(String architecture) throws IOException {
         UnpackedImage image = inspect(ProjectFiles.get("target/release/images/" + architecture + ".tar"));
 
-        for (String file :
-                List.of("bin/sh", "opt/metallb/java/bin/java", "opt/metallb/lib/native/libjnidispatch.so")) {
+        for (String file : List.of("bin/sh", "opt/metallb/java/bin/java", "opt/metallb/lib/native/libjnidispatch.so")) {
             ByteBuffer elf = ByteBuffer.wrap(Files.readAllBytes(image.root().resolve(file)));
             int machine = elf.order(ByteOrder.LITTLE_ENDIAN).getShort(ELF_MACHINE_OFFSET);
             assertEquals(ELF_MACHINES.get(architecture), machine, file);
@@ -117,8 +116,8 @@ class ImageArchiveIT {
             assertTrue(license.contains("GNU General Public License"), module);
             assertTrue(license.contains("\"CLASSPATH\" EXCEPTION"), module);
         }
-        assertTrue(Files.readString(legal.resolve("java.base/ASSEMBLY_EXCEPTION"))
-                .contains("OPENJDK ASSEMBLY EXCEPTION"));
+        assertTrue(
+                Files.readString(legal.resolve("java.base/ASSEMBLY_EXCEPTION")).contains("OPENJDK ASSEMBLY EXCEPTION"));
         try (Stream<Path> notices = Files.list(legal.resolve("java.xml"))) {
             assertTrue(notices.anyMatch(file -> file.getFileName().toString().startsWith("xerces")));
         }

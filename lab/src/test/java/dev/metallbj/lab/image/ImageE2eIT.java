@@ -57,9 +57,10 @@ class ImageE2eIT {
             node.addSpeakerPod(lab.namespace());
             lab.apiServer().manifests().applyText(OBJECTS, lab.namespace(), Map.of());
             lab.endpoints().setReady(lab.namespace(), "web", List.of(node));
-            try (Container controller =
-                            Container.start(lab.run(), lab.processes(), image, lab.segment().namespace(), controller(lab));
-                    Container speaker = Container.start(lab.run(), lab.processes(), image, node.host().namespace(), speaker(lab, node))) {
+            try (Container controller = Container.start(
+                            lab.run(), lab.processes(), image, lab.segment().namespace(), controller(lab));
+                    Container speaker = Container.start(
+                            lab.run(), lab.processes(), image, node.host().namespace(), speaker(lab, node))) {
                 controller.awaitReady();
                 speaker.awaitReady();
 
