@@ -51,9 +51,9 @@ class CgroupIT {
         Cgroup cgroup = Cgroup.create(run, "cpu", 100, 64 << 20);
         long begin = System.nanoTime();
         Child child = new Processes(run)
-                .start(shell("i=0; while [ $i -lt 100000 ]; do i=$((i+1)); done")
-                        .within(cgroup));
-        assertEquals(0, child.awaitExit(Duration.ofSeconds(60)).orElseThrow());
+                .start(shell("exec timeout 1 sh -c 'while :; do :; done'").within(cgroup));
+        int timedOut = 124;
+        assertEquals(timedOut, child.awaitExit(Duration.ofSeconds(60)).orElseThrow());
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
 
         assertEquals(0, cgroup.oomKills());
