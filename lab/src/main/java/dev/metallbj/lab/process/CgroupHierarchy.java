@@ -110,7 +110,8 @@ public final class CgroupHierarchy {
             pids.forEach(pid -> tryToMove(pid, target));
             return pids.isEmpty();
         })) {
-            throw new IOException("cannot move the processes " + words(processes) + " to " + target);
+            throw new IOException("cannot move the processes " + words(processes) + " to " + target
+                    + " (0 is a process outside this PID namespace)");
         }
     }
 
