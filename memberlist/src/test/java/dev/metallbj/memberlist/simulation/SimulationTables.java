@@ -10,11 +10,13 @@ import java.util.Locale;
 /**
  * Makes the tables of docs/development/gossip.md.
  *
- * <p>{@code make simulation} prints them, {@code DOCS=1} puts them into the page, between the comments "simulation NAME" and "end".
+ * <p>{@code make simulation} prints them, and {@code DOCS=1} writes them into the page, between the comments
+ * "simulation NAME" and "end". The tables "candidates" and "sizes" are only printed.
  */
 public final class SimulationTables {
     private static final long SEED = 1;
     private static final double LOSS = 0.01;
+    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms");
 
     private SimulationTables() {}
 
@@ -30,7 +32,7 @@ public final class SimulationTables {
             if (wanted.isEmpty() || wanted.contains(name)) {
                 String table = table(name);
                 System.out.println(table);
-                if (!args[0].equals("-")) {
+                if (!args[0].equals("-") && PUBLISHED.contains(name)) {
                     Files.writeString(page, replaced(Files.readString(page), name, table));
                 }
             }
@@ -59,7 +61,7 @@ public final class SimulationTables {
 
     private static String detection() {
         StringBuilder table = new StringBuilder(
-                        "| profile | members | what happens | p50, s | p99, s | largest, s | runs |\n")
+                        "| profile | members | failure | p50 (s) | p99 (s) | max (s) | runs |\n")
                 .append("|---|---|---|---|---|---|---|\n");
         for (Profile profile : List.of(Profile.FAST, Profile.LAN, Profile.WAN)) {
             boolean fast = profile.isChosen();
@@ -75,7 +77,7 @@ public final class SimulationTables {
                         fast ? Math.max(200, runs) : runs);
                 row(table, profile, size, "process killed", Load.CALM, Detection.Fault.KILLED, runs);
                 if (fast) {
-                    row(table, profile, size, "process stopped", Load.CALM, Detection.Fault.STOPPED, runs / 10);
+                    row(table, profile, size, "process paused", Load.CALM, Detection.Fault.STOPPED, runs / 10);
                     row(
                             table,
                             profile,
@@ -106,7 +108,7 @@ public final class SimulationTables {
 
     private static String alarms() {
         StringBuilder table = new StringBuilder(
-                        "| profile | members | load | loss | hours | false deaths | suspicions, 1/h | packets/s | bytes/s | most bytes/s |\n")
+                        "| profile | members | load | loss | hours | false deaths | suspicions/h | packets/s | bytes/s | max bytes/s |\n")
                 .append("|---|---|---|---|---|---|---|---|---|---|\n");
         for (Profile profile : List.of(Profile.FAST, Profile.LAN, Profile.WAN)) {
             for (int size : List.of(3, 10, 100)) {
@@ -136,7 +138,7 @@ public final class SimulationTables {
 
     private static String sizes() {
         StringBuilder table = new StringBuilder(
-                        "| members | power cut: p50, s | largest, s | runs | packets/s | bytes/s | most bytes/s | false deaths | memory of one, KiB |\n")
+                        "| members | detection p50 (s) | detection max (s) | runs | packets/s | bytes/s | max bytes/s | false deaths | memory per member (KiB) |\n")
                 .append("|---|---|---|---|---|---|---|---|---|\n");
         for (int size : List.of(100, 1_000)) {
             Durations times = cuts(Profile.FAST, size, Load.CALM, size == 100 ? 20 : 2); // a minute of CPU each
@@ -168,8 +170,8 @@ public final class SimulationTables {
 
     private static String candidates() {
         StringBuilder table = new StringBuilder(
-                        "| interval / timeout / mult / gossip | 3: p50, p99, largest | 10: p50, p99, largest "
-                                + "| 100: p50, p99, largest | 3, all busy: p50, largest | false deaths, 1/h | suspicions, 1/h | packets/s, 3 / 10 / 100 "
+                        "| interval / timeout / mult / gossip | 3: p50, p99, max | 10: p50, p99, max "
+                                + "| 100: p50, p99, max | 3, all busy: p50, max | false deaths/h | suspicions/h | packets/s, 3 / 10 / 100 "
                                 + "| bytes/s, 3 / 10 / 100 |\n")
                 .append("|---|---|---|---|---|---|---|---|---|\n");
         for (Profile profile : Profile.CANDIDATES) {
@@ -214,7 +216,7 @@ public final class SimulationTables {
 
     private static String partitions() {
         StringBuilder table = new StringBuilder(
-                "| profile | members | p50, s | p99, s | largest, s | runs |\n|---|---|---|---|---|---|\n");
+                "| profile | members | p50 (s) | p99 (s) | max (s) | runs |\n|---|---|---|---|---|---|\n");
         for (int size : List.of(3, 10, 100)) {
             Durations times = Partition.measure(size, Profile.FAST.parameters(), LOSS, size == 100 ? 20 : 200, SEED);
             table.append("| fast | %d | %s | %s | %s | %,d |%n"
