@@ -58,9 +58,9 @@ final class AbsenceSamples {
         return Row.of(
                 subject,
                 Measure.of("unanswered ARP", unanswered, "").below(unansweredLimit),
-                Measure.of("no ARP answer, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS),
-                Measure.of("no ARP answer, longest", silence.max(), "ms").below(LIMIT_MILLIS),
-                Measure.of("answers of other nodes", byOthers, "").below(1),
+                Measure.of("ARP gap, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS),
+                Measure.of("ARP gap, longest", silence.max(), "ms").below(LIMIT_MILLIS),
+                Measure.of("replies with another MAC", byOthers, "").below(1),
                 Measure.of("lost probes", lost, "").below(1),
                 Measure.of("runs", silence.count(), ""));
     }
@@ -76,9 +76,8 @@ final class AbsenceSamples {
         return Row.of(
                 subject,
                 Measure.of("unanswered ARP", unanswered, ""),
-                Measure.of("no ARP answer, median", silence.median(), "ms")
-                        .below(MEDIAN_LIMIT_MILLIS + more.toMillis()),
-                Measure.of("no ARP answer, longest", silence.max(), "ms").below(LIMIT_MILLIS + more.toMillis()),
+                Measure.of("ARP gap, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS + more.toMillis()),
+                Measure.of("ARP gap, longest", silence.max(), "ms").below(LIMIT_MILLIS + more.toMillis()),
                 Measure.of("outage, longest", outage.max(), "ms").below(LIMIT_MILLIS + more.toMillis()),
                 Measure.of("runs", silence.count(), ""));
     }

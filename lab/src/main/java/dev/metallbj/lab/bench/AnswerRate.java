@@ -89,8 +89,8 @@ final class AnswerRate implements Measurement {
         Row row(int count) {
             return Row.of(
                     count == 1 ? "1 address" : count + " addresses",
-                    Measure.of("answers a second, median", perSecond, "").atLeast(LEAST),
-                    Measure.of("CPU of an answer, least", micros, "µs"),
+                    Measure.of("replies per second, median", perSecond, "").atLeast(LEAST),
+                    Measure.of("CPU per reply, lowest", micros, "µs"),
                     Measure.of("rounds", ROUNDS, ""));
         }
     }
@@ -100,6 +100,6 @@ final class AnswerRate implements Measurement {
         double many = requireNonNull(costs.get(most));
         return Row.of(
                 most + " / " + FEW + " addresses, times",
-                Measure.of("CPU of an answer, least", many / few, "µs").below(NO_MORE));
+                Measure.of("CPU per reply, lowest", many / few, "µs").below(NO_MORE));
     }
 }

@@ -136,7 +136,7 @@ final class AtRest implements Measurement {
                     String.format(Locale.ROOT, "%s, %,d Services", subject, services),
                     Measure.of("CPU", usage.cpu().minus(cpu).toNanos() / 1e9 * 60 / seconds, "s/min")
                             .below(limits.cpu + 0.001),
-                    Measure.of("wake-ups", newWaits() / seconds, "1/s"),
+                    Measure.of("wakeups", newWaits() / seconds, "1/s"),
                     Measure.of("working set", group.workingSet() / MIB, "MiB"),
                     Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB")
                             .below(services <= USUAL ? limits.anonymous + 0.1 : Measure.NO_LIMIT),

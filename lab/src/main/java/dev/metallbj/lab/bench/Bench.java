@@ -18,81 +18,58 @@ import java.util.stream.Collectors;
  */
 public final class Bench {
     private static final List<Figure> FIGURES = List.of(
-            Figure.quick("service", "one more Service, from create to status", 25, new OneMoreService()),
+            Figure.quick("service", "time from creating a Service until it has an IP", 25, new OneMoreService()),
+            Figure.quick("arp", "ARP reply latency, measured on the client's interface", 15, new ArpLatency()),
+            Figure.of("ndp", "NDP reply latency, measured by a client process", new NdpLatency()),
+            Figure.of("noise", "speaker CPU time for 10,000 ARP requests that need no reply", new ArpNoise()),
+            Figure.of("answers", "ARP throughput of one speaker, with 32 requests in flight", new AnswerRate()),
+            Figure.of(
+                    "interfaces", "time from an interface change to the first ARP reply on it", new InterfaceChanges()),
             Figure.quick(
-                    "arp", "ARP: from the request on the client's interface to the answer on it", 15, new ArpLatency()),
-            Figure.of(
-                    "ndp",
-                    "neighbour solicitations: from the question to the answer, as a program sees it",
-                    new NdpLatency()),
-            Figure.of("noise", "CPU of the speaker for 10,000 ARP requests that it does not answer", new ArpNoise()),
-            Figure.of("answers", "ARP requests answered by one speaker, 32 under way at any time", new AnswerRate()),
-            Figure.of(
-                    "interfaces",
-                    "a second interface: from the command that changes it to the first ARP answer on it",
-                    new InterfaceChanges()),
-            Figure.quick(
-                    "footprint",
-                    "memory and CPU of both programs, with 0, 1,300 and 10,000 Services",
-                    90,
-                    new Footprint()),
-            Figure.of(
-                    "starts",
-                    "starts of both programs with 10,000 Services within 100m and 100 MiB",
-                    new LimitedStarts()),
+                    "footprint", "startup time, CPU and memory with 0, 1,300 and 10,000 Services", 90, new Footprint()),
+            Figure.of("starts", "repeated starts with 10,000 Services, limited to 100m and 100Mi", new LimitedStarts()),
             Figure.of(
                     "limits",
-                    "both programs within 100m and 100 MiB in " + Limits.USUAL + ", and with ten times as much",
+                    "startup in a typical and a ten times larger cluster, limited to 100m and 100Mi",
                     new Limits()),
-            Figure.of(
-                    "rest",
-                    "both programs at rest: one controller, three speakers that gossip, up to 10,000 Services",
-                    new AtRest()),
+            Figure.of("rest", "idle CPU and memory of one controller and three speakers", new AtRest()),
             Figure.of(
                     "status-page",
-                    "the controller with 10,000 Services within 100m and 100 MiB, while somebody looks at the status page",
+                    "controller load while the status page is open, with 10,000 Services",
                     new StatusPageCost()),
-            Figure.of("heap", "heap that one more Service takes", new RetainedHeap()),
-            Figure.quick("allocator", "the allocator alone: pairs of allocate and release", 15, new AllocatorSpeed()),
-            Figure.of("planning", "deciding about all Services once, in memory", new PlanningSpeed()),
-            Figure.quick("parts", "answers, elections and gossip, in memory", 35, new PartsSpeed()),
-            Figure.of("assignment", "all Services at once: the controller against a plain loop", new ManyAssignments()),
-            Figure.of("edits", "edits of pools, with 10,000 Services", new PoolEdits()),
-            Figure.quick("requests", "requests to the API server for a Service, by kind", 35, new RequestsPerService()),
-            Figure.of("gossip", "gossip at rest: cost of one speaker", new GossipCost()),
-            Figure.of(
-                    "scale", "one speaker of 100 with 10,000 Services: a node's death, rolling restarts", new Scale()),
-            Figure.of("flags", "both programs with one JVM flag changed, no Services", new FlagGains()),
-            Figure.quick(
-                    "failover",
-                    "outage after the announcing node's cable was pulled, by UDP probes every 5 ms, 3 nodes",
-                    50,
-                    new Failover()),
+            Figure.of("heap", "heap usage per Service", new RetainedHeap()),
+            Figure.quick("allocator", "time to allocate and release an IP, in memory", 15, new AllocatorSpeed()),
+            Figure.of("planning", "one planning pass over all Services, in memory", new PlanningSpeed()),
+            Figure.quick("parts", "ARP and NDP replies, elections and gossip, in memory", 35, new PartsSpeed()),
+            Figure.of("assignment", "bulk IP assignment, compared with a plain write loop", new ManyAssignments()),
+            Figure.of("edits", "pool changes with 10,000 Services", new PoolEdits()),
+            Figure.quick("requests", "API requests per Service, by verb and resource", 35, new RequestsPerService()),
+            Figure.of("gossip", "idle gossip CPU and traffic of one speaker", new GossipCost()),
+            Figure.of("scale", "node failure and rolling restart with 100 speakers and 10,000 Services", new Scale()),
+            Figure.of("flags", "effect of individual JVM flags, without Services", new FlagGains()),
+            Figure.quick("failover", "outage after the announcing node's cable is pulled", 50, new Failover()),
             Figure.of(
                     "failover-loaded",
-                    "failover with 100m CPU, 1,300 Services and an ARP storm of 5,000/s foreign, 1,000/s announced",
+                    "failover with a 100m CPU limit, 1,300 Services and an ARP storm",
                     new FailoverLoaded()),
-            Figure.of(
-                    "wire-check",
-                    "outage after the announcing node's cable was pulled, with and without the wire check, in turns",
-                    new WireCheckCost()),
-            Figure.of(
-                    "gossip-cut",
-                    "gossip of the announcing node cut off, segment whole, by UDP and ARP probes every 5 ms",
-                    new GossipCut()),
-            Figure.of("planned", "planned moves: UDP every 5 ms, ARP every 2 ms", new PlannedMoves()),
+            Figure.of("wire-check", "failover with and without ownership probes", new WireCheckCost()),
+            Figure.of("gossip-cut", "gossip is blocked while the layer 2 segment works", new GossipCut()),
+            Figure.of("planned", "packet loss and overlap during planned moves", new PlannedMoves()),
             Figure.of(
                     "speaker-gone",
-                    "the announcing node's speaker is replaced or dies, and the node lives: UDP and ARP every 5 ms",
+                    "the announcing speaker is replaced or killed while its node stays up",
                     new GoneSpeakers()),
-            Figure.of("partition", "15 s of partition, one node | two nodes, healed", new HealedPartition()),
-            Figure.of("pause", "the announcing speaker is stopped for 5 s and goes on", new PausedSpeaker()),
-            Figure.of("start", "what a starting speaker says about the addresses of others", new StartingSpeaker()),
+            Figure.of("partition", "recovery from a 15 s network partition", new HealedPartition()),
+            Figure.of("pause", "the announcing speaker is paused for 5 s", new PausedSpeaker()),
+            Figure.of("start", "frames that a starting speaker sends for other nodes' IPs", new StartingSpeaker()),
             Figure.of(
                     "bgp-outage",
-                    "what a client behind a router loses, 54 UDP flows by ECMP over three nodes",
+                    "packet loss behind a router, with 54 ECMP flows over three nodes",
                     BgpOutages::measure),
-            Figure.of("bgp-routes", "10,000 addresses to two routers: the speaker, and FRR", BgpManyRoutes::measure));
+            Figure.of(
+                    "bgp-routes",
+                    "advertising 10,000 routes to two routers, compared with FRR",
+                    BgpManyRoutes::measure));
 
     private final Options options;
     private final Progress progress = new Progress(System.out);

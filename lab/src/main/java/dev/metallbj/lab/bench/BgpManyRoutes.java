@@ -85,7 +85,7 @@ final class BgpManyRoutes {
         frr.configure("bgp shutdown");
         awaitCount(0);
         frr.kill();
-        return new Row("FRR (zebra, bgpd, bfdd), from its start", measures);
+        return new Row("FRR (zebra, bgpd, bfdd), from startup", measures);
     }
 
     private void speaker(Consumer<Row> rows) {
@@ -106,7 +106,7 @@ final class BgpManyRoutes {
                 ip + "/32",
                 () -> lab.endpoints().delete(ManyServices.NAMESPACE, name),
                 () -> lab.endpoints().setReady(ManyServices.NAMESPACE, name, List.of(node))));
-        rows.accept(new Row("speaker, from its start", measures));
+        rows.accept(new Row("speaker, from startup", measures));
 
         int seen = speaker.log().size();
         Bird router = routers.getFirst();
@@ -156,7 +156,7 @@ final class BgpManyRoutes {
         return new ArrayList<>(List.of(
                 Measure.of("all routes", seconds, "s"),
                 Measure.of(
-                        "CPU until then",
+                        "CPU time",
                         usages.stream().mapToLong(one -> one.cpu().toNanos()).sum() / 1e9,
                         "s"),
                 Measure.of(
@@ -179,7 +179,7 @@ final class BgpManyRoutes {
                     () -> prefix + " does not come");
             times.add(Duration.ofNanos(System.nanoTime() - begin));
         }
-        return Measure.of("one more, median", new Samples(times).median(), "ms");
+        return Measure.of("new route, median", new Samples(times).median(), "ms");
     }
 
     private void awaitCount(int wanted) {

@@ -62,9 +62,9 @@ final class BgpOutages {
         fault("cable pulled, hold time 9 s", this::unplug, node.host()::plugIn);
         objects.peer(router, "bfdProfile: fast");
         fault("cable pulled, BFD 3 × 100 ms", this::unplug, node.host()::plugIn);
-        fault("cordoned", () -> node.setUnschedulable(true), () -> node.setUnschedulable(false));
+        fault("node cordoned", () -> node.setUnschedulable(true), () -> node.setUnschedulable(false));
         fault(
-                "speaker stopped, then the node switched off",
+                "speaker stopped, then node powered off",
                 () -> {
                     speaker.stop();
                     unplug();
@@ -127,11 +127,11 @@ final class BgpOutages {
                         new Samples(all.stream().map(RoutedClient.Seen::outage).toList()).max(),
                         "ms"),
                 Measure.of(
-                        "lost, most",
+                        "lost packets, max",
                         all.stream().mapToInt(RoutedClient.Seen::lost).max().orElseThrow(),
                         ""),
                 Measure.of(
-                        "flows moved, most",
+                        "moved flows, max",
                         all.stream().mapToInt(RoutedClient.Seen::moved).max().orElseThrow(),
                         ""),
                 Measure.of("runs", runs, "")));

@@ -100,7 +100,7 @@ final class CablePulls {
                 Measure.of("p50", samples.median(), "ms").below(medianLimit),
                 Measure.of("p95", samples.quantile(0.95), "ms"),
                 Measure.of("longest", samples.max(), "ms").below(limit),
-                Measure.of("client's own largest gap", largestGap.toNanos() / 1e6, "ms"),
+                Measure.of("largest client-side gap", largestGap.toNanos() / 1e6, "ms"),
                 Measure.of("runs", samples.count(), ""));
     }
 }

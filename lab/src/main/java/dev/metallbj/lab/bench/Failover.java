@@ -17,7 +17,7 @@ final class Failover implements Measurement {
             progress.step("stopping the API server");
             cluster.lab().apiServer().stop();
             rows.accept(pull(cluster, probe, effort.of(20, 5), progress)
-                    .row("cable pulled, no API server", MEDIAN_LIMIT_MILLIS, LIMIT_MILLIS));
+                    .row("cable pulled, API server down", MEDIAN_LIMIT_MILLIS, LIMIT_MILLIS));
         }
     }
 

@@ -65,7 +65,7 @@ final class FailoverLoaded implements Measurement {
         Await.pause(time);
         long end = System.nanoTime();
         return Row.of(
-                "storm, nothing fails, " + time.toMinutes() + " min",
+                "ARP storm, no failure, " + time.toMinutes() + " min",
                 Measure.of("failovers", cluster.logged("failover") - failovers, "")
                         .below(1),
                 Measure.of("changes of owner", cluster.logged("leaderChanged") - moves, "")
@@ -102,6 +102,6 @@ final class FailoverLoaded implements Measurement {
             bringAllHome(cluster, probe);
             Await.pause(BETWEEN);
         }
-        return pulls.row("storm, cable pulled", Measure.NO_LIMIT, LIMIT_MILLIS);
+        return pulls.row("ARP storm, cable pulled", Measure.NO_LIMIT, LIMIT_MILLIS);
     }
 }

@@ -41,7 +41,7 @@ final class Footprint implements Measurement {
                         case "RSS" -> residentMiB;
                         case "anonymous" -> anonymousMiB;
                         case "cgroup peak" -> peakMiB;
-                        case "CPU until then" -> cpuSeconds;
+                        case "CPU time" -> cpuSeconds;
                         case "ready" -> readySeconds;
                         case "first address" -> firstSeconds;
                         default -> ANY;
@@ -63,9 +63,9 @@ final class Footprint implements Measurement {
             rows.accept(runs.speaker("no Services", false, Wanted.NOTHING::limit));
             progress.step("creating " + SERVICES + " Services");
             ManyServices services = ManyServices.create(lab, SERVICES);
-            rows.accept(runs.controller("1,300 new", false, SERVICES, Wanted.NOTHING::limit));
-            rows.accept(runs.controller("1,300 present", false, SERVICES, CONTROLLER::limit));
-            rows.accept(runs.speaker("1,300 present", false, SPEAKER::limit));
+            rows.accept(runs.controller("1,300 pending", false, SERVICES, Wanted.NOTHING::limit));
+            rows.accept(runs.controller("1,300 assigned", false, SERVICES, CONTROLLER::limit));
+            rows.accept(runs.speaker("1,300 assigned", false, SPEAKER::limit));
             if (effort == Effort.FULL) {
                 limited(runs, services, rows, progress);
                 many(runs, services, rows, progress);
@@ -79,22 +79,22 @@ final class Footprint implements Measurement {
         }
         // The one without an address tells when the controller gives the first one.
         services.grow(SERVICES + 1);
-        rows.accept(runs.controller("1,300 present, one new", true, SERVICES + 1, CONTROLLER::limit));
-        rows.accept(runs.speaker("1,300 present", true, SPEAKER::limit));
+        rows.accept(runs.controller("1,300 assigned, 1 pending", true, SERVICES + 1, CONTROLLER::limit));
+        rows.accept(runs.speaker("1,300 assigned", true, SPEAKER::limit));
         progress.step("taking all addresses away");
         services.clearAddresses();
-        rows.accept(runs.controller("1,300 new", true, SERVICES + 1, Wanted.NOTHING::limit));
+        rows.accept(runs.controller("1,300 pending", true, SERVICES + 1, Wanted.NOTHING::limit));
     }
 
     private static void many(FootprintRuns runs, ManyServices services, Consumer<Row> rows, Progress progress) {
         progress.step("creating Services up to " + MANY);
         services.grow(MANY);
-        rows.accept(runs.controller("10,000, of which 8,700 new", false, MANY, Wanted.NOTHING::limit));
-        rows.accept(runs.controller("10,000 present", false, MANY, WITH_MANY::limit));
-        rows.accept(runs.speaker("10,000 present", false, WITH_MANY::limit));
+        rows.accept(runs.controller("1,300 assigned, 8,700 pending", false, MANY, Wanted.NOTHING::limit));
+        rows.accept(runs.controller("10,000 assigned", false, MANY, WITH_MANY::limit));
+        rows.accept(runs.speaker("10,000 assigned", false, WITH_MANY::limit));
         if (canLimit(progress)) {
-            rows.accept(runs.controller("10,000 present", true, MANY, WITH_MANY::limit));
-            rows.accept(runs.speaker("10,000 present", true, WITH_MANY::limit));
+            rows.accept(runs.controller("10,000 assigned", true, MANY, WITH_MANY::limit));
+            rows.accept(runs.speaker("10,000 assigned", true, WITH_MANY::limit));
         }
     }
 

@@ -93,7 +93,7 @@ final class GoneSpeakers implements Measurement {
                 cluster.startSpeakerUntilReady(cluster.owner());
                 cluster.bringHome();
             }
-            rows.accept(samples.moved("speaker killed, 3 s later the cable pulled", Duration.ZERO));
+            rows.accept(samples.moved("speaker killed, cable pulled 3 s later", Duration.ZERO));
         }
 
         /** Each time a speaker that has not tried it yet: all are new. */
@@ -115,8 +115,8 @@ final class GoneSpeakers implements Measurement {
             }
             cluster.lab().segment().heal();
             cluster.bringHome();
-            rows.accept(first.moved("speaker killed, the switch forbids to answer for it", AbsenceSamples.IN_VAIN));
-            rows.accept(again.moved("the same once more", Duration.ZERO));
+            rows.accept(first.moved("speaker killed, switch drops stand-in replies", AbsenceSamples.IN_VAIN));
+            rows.accept(again.moved("speaker killed again, same switch", Duration.ZERO));
         }
 
         private void watch(String what, AbsenceSamples samples, Runnable deed) {

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Everything that was measured, for programs to compare. Each figure says when, how thoroughly and on what machine. The format:
- * docs/development/building.md, "The format of bench.json".
+ * docs/development/benchmarks.md, "Format of bench.json".
  */
 final class JsonReport {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -66,6 +66,7 @@ final class JsonReport {
             }
             figures.add(new PublishedFigure(
                     figure.path("name").asText(),
+                    Instant.parse(figure.path("begin").asText()),
                     new Machine(
                             machine.path("cores").asInt(),
                             machine.path("memoryMiB").asLong(),

@@ -111,7 +111,7 @@ final class LimitedStarts implements Measurement {
                     Measure.of("OOM kills", (double) kills, "").below(1),
                     Measure.of("ready, median", samples.median() / 1_000, "s"),
                     Measure.of("ready, longest", samples.max() / 1_000, "s"),
-                    Measure.of("cgroup peak, most", peak, "MiB"));
+                    Measure.of("cgroup peak, max", peak, "MiB"));
         }
     }
 }

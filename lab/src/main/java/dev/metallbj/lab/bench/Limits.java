@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 final class Limits implements Measurement {
     static final ClusterSize USUAL = new ClusterSize(1_000, 10, 100, 100);
     private static final int TIMES = 10;
-    private static final String CPU = "CPU until then";
+    private static final String CPU = "CPU time";
     private static final Set<String> SHOWN = Set.of("ready", "settled", "anonymous", "cgroup peak", "OOM kills");
 
     /** So long the API server waits for a webhook. */
@@ -86,8 +86,8 @@ final class Limits implements Measurement {
         controller.stop();
         Samples samples = new Samples(times);
         return Row.of(
-                "one pool more, " + size + ", 100m + 100Mi",
-                Measure.of("accepted, median", samples.median() / 1_000, "s"),
-                Measure.of("accepted, longest", samples.max() / 1_000, "s").below(WEBHOOK_SECONDS));
+                "new pool, " + size + ", 100m + 100Mi",
+                Measure.of("admission, median", samples.median() / 1_000, "s"),
+                Measure.of("admission, longest", samples.max() / 1_000, "s").below(WEBHOOK_SECONDS));
     }
 }

@@ -52,7 +52,7 @@ final class ManyAssignments implements Measurement {
             String subject = MarkdownTable.number(services.count()) + " Services, ";
             rows.accept(new Row(subject + "plain loop", measures(loops)));
             List<Measure> measures = new ArrayList<>(measures(controllers));
-            measures.add(ratio("times the loop's", AssignmentRace.Result::everything, controllers, loops));
+            measures.add(ratio("ratio to plain loop", AssignmentRace.Result::everything, controllers, loops));
             measures.add(ratio("without start", r -> r.everything() - r.firstWrite(), controllers, loops));
             rows.accept(new Row(subject + "controller", measures));
         }

@@ -16,14 +16,14 @@ final class MarkdownTable {
     MarkdownTable(List<Row> rows) {
         Map<String, String> columns = new LinkedHashMap<>();
         rows.forEach(row -> row.measures().forEach(m -> columns.putIfAbsent(m.name(), heading(m))));
-        List<String> head = new ArrayList<>(List.of(""));
+        List<String> head = new ArrayList<>(List.of("scenario"));
         head.addAll(columns.values());
         lines.add(head);
         rows.forEach(row -> lines.add(cells(row, columns.keySet())));
     }
 
     private static String heading(Measure measure) {
-        return measure.unit().isEmpty() ? measure.name() : measure.name() + ", " + measure.unit();
+        return measure.unit().isEmpty() ? measure.name() : measure.name() + " (" + measure.unit() + ")";
     }
 
     private static List<String> cells(Row row, Iterable<String> columns) {
@@ -43,7 +43,7 @@ final class MarkdownTable {
         if (measure.limit().isEmpty()) {
             return value;
         }
-        String verdict = measure.missed() ? "**missed**, wanted" : "wanted";
+        String verdict = measure.missed() ? "**missed**, target" : "target";
         return value + " (" + verdict + (measure.least() ? " ≥ " : " < ")
                 + number(measure.limit().getAsDouble()) + ")";
     }

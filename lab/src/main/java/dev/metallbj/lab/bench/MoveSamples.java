@@ -48,9 +48,9 @@ final class MoveSamples {
                 subject,
                 Measure.of("lost probes", lost, "").below(1),
                 Measure.of("unanswered ARP", unanswered, "").below(1),
-                Measure.of("two answer, median", samples.median(), "ms").below(MEDIAN_LIMIT_MILLIS + AT_MOST),
-                Measure.of("two answer, longest", samples.max(), "ms").below(LIMIT_MILLIS + AT_MOST),
-                Measure.of("client's own largest gap", largestGap.toNanos() / 1e6, "ms"),
+                Measure.of("overlap, median", samples.median(), "ms").below(MEDIAN_LIMIT_MILLIS + AT_MOST),
+                Measure.of("overlap, longest", samples.max(), "ms").below(LIMIT_MILLIS + AT_MOST),
+                Measure.of("largest client-side gap", largestGap.toNanos() / 1e6, "ms"),
                 Measure.of("runs", samples.count(), ""));
     }
 }

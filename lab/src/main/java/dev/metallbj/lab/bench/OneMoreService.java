@@ -34,8 +34,8 @@ final class OneMoreService implements Measurement {
             try (AddressWatch watch = new AddressWatch(lab.kubernetes(), NAMESPACE)) {
                 for (int present : PRESENT.subList(0, effort.of(PRESENT.size(), 2))) {
                     fill(lab, services, present, progress);
-                    String subject = "with " + MarkdownTable.number(present) + " present";
-                    progress.step(samples + " Services, " + subject);
+                    String subject = MarkdownTable.number(present) + " existing Services";
+                    progress.step(samples + " samples, " + subject);
                     Duration cpu = cpu(controller);
                     Waits waits = create(lab, watch, samples);
                     rows.accept(waits.row(subject, cpu(controller).minus(cpu)));
@@ -104,7 +104,7 @@ final class OneMoreService implements Measurement {
                     subject,
                     Measure.of("median", samples.median(), "ms").below(MEDIAN_LIMIT_MILLIS),
                     Measure.of("max", samples.max(), "ms").below(LIMIT_MILLIS),
-                    Measure.of("creating alone, median", new Samples(created).median(), "ms"),
+                    Measure.of("create request, median", new Samples(created).median(), "ms"),
                     Measure.of("controller's CPU, each", cpu.toNanos() / 1e6 / samples.count(), "ms"),
                     Measure.of("samples", samples.count(), ""));
         }

@@ -1,5 +1,7 @@
 package dev.metallbj.lab.bench;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,9 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The tables in {@code docs/reference/performance.md}: each stands between {@code <!-- bench NAME -->} and {@code <!-- end -->} and is made from the
- * published figure of that name; the rest of the page is written by people. {@code <!-- bench NAME | COLUMN | COLUMN -->} shows these columns
- * only. A figure without a place is in the JSON alone.
+ * Generates the tables of {@code docs/reference/performance.md} from the published benchmark results.
+ *
+ * <p>Each table is between {@code <!-- bench NAME -->} and {@code <!-- end -->}; the rest of the page is left
+ * unchanged. {@code <!-- bench NAME | COLUMN | COLUMN -->} selects columns. The page is for users, so it shows the
+ * measured values without the project's internal targets.
  */
 final class PerformancePage {
     private static final Pattern PLACE =
@@ -43,9 +47,19 @@ final class PerformancePage {
 
     private static String table(PublishedFigure figure, List<String> columns) {
         List<Row> rows = columns.isEmpty() ? figure.rows() : chosen(figure, columns);
-        String samples = figure.effort() == Effort.QUICK ? "Few samples (QUICK), on " : "On ";
-        return "\n" + new MarkdownTable(rows).text() + "\n" + samples + figure.machine() + ", load average "
-                + MarkdownTable.number(figure.load()) + " before.\n";
+        List<Row> values = rows.stream().map(PerformancePage::withoutTargets).toList();
+        String table = new MarkdownTable(values).text();
+        LocalDate date = LocalDate.ofInstant(figure.begin(), ZoneOffset.UTC);
+        String samples = figure.effort() == Effort.QUICK ? " with few samples" : "";
+        return "\n" + table + "\nMeasured on " + date + samples + ": " + figure.machine() + ", load average "
+                + MarkdownTable.number(figure.load()) + ".\n";
+    }
+
+    private static Row withoutTargets(Row row) {
+        List<Measure> values = row.measures().stream()
+                .map(measure -> Measure.of(measure.name(), measure.value(), measure.unit()))
+                .toList();
+        return new Row(row.subject(), values);
     }
 
     /** Rows that have none of the columns are left out. */

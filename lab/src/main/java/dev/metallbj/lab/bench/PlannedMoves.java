@@ -23,13 +23,13 @@ final class PlannedMoves implements Measurement {
         try (ProbedCluster cluster = ProbedCluster.start(ProbedCluster.Settings.NOTHING_ELSE, progress)) {
             Session session = new Session(cluster, effort.of(10, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("label", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
+            session.moves("exclude label", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
             session.moves("cordon", () -> owner.setUnschedulable(true), () -> owner.setUnschedulable(false));
             session.moves("SIGTERM", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
             setTrafficPolicy(cluster, "Local");
             List<Node> both = List.of(owner, cluster.successor());
             session.moves(
-                    "endpoint gone, `Local`",
+                    "endpoint removed, `Local`",
                     () -> setEndpoints(cluster, List.of(cluster.successor())),
                     () -> setEndpoints(cluster, both));
             setEndpoints(cluster, cluster.lab().nodes());
@@ -44,7 +44,7 @@ final class PlannedMoves implements Measurement {
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
             Session session = new Session(cluster, effort.of(6, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("label, 100m", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
+            session.moves("exclude label, 100m", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
             session.moves(
                     "SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
         }
@@ -94,7 +94,7 @@ final class PlannedMoves implements Measurement {
             }
             sayWhy();
             rows.accept(leaving.row(cause));
-            rows.accept(returning.row(cause + ", and back"));
+            rows.accept(returning.row(cause + ", reverted"));
         }
 
         /** Cordoned, and then switched off for a while: the client must notice neither. */
@@ -117,7 +117,7 @@ final class PlannedMoves implements Measurement {
                 }
             }
             sayWhy();
-            rows.accept(samples.row("cordon, then the cable pulled"));
+            rows.accept(samples.row("cordon, then cable pulled"));
         }
 
         /** On a machine that is busy with other things, requests may stay unanswered on purpose. */

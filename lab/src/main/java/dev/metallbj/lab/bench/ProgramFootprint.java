@@ -62,7 +62,7 @@ final class ProgramFootprint {
         double cpu = cpuSeconds();
         first.apply(begin).ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS, "s")));
         measures.add(Measure.of("settled", settledAfter, "s"));
-        measures.add(Measure.of("CPU until then", cpu, "s"));
+        measures.add(Measure.of("CPU time", cpu, "s"));
         Await.pause(calm.before);
         measures.addAll(memory());
         measures.add(Measure.of("CPU at rest", idlePerMinute(), "s/min"));

@@ -76,7 +76,7 @@ final class RequestsPerService implements Measurement {
             progress.step(services + " new Services");
             ManyServices.create(lab, services);
             Announced.await(services, PATIENCE, speakers.values());
-            report("a new Service", services, FOR_A_NEW_ONE);
+            report("Service created", services, FOR_A_NEW_ONE);
 
             Node dying = lab.nodes().getFirst();
             int moved = Announced.count(speaker(dying));
@@ -85,14 +85,14 @@ final class RequestsPerService implements Measurement {
             Program dead = speaker(dying);
             speakers.remove(dying);
             Announced.await(services, PATIENCE, speakers.values());
-            report("a Service whose node has died", moved, FOR_A_MOVED_ONE);
+            report("announcing node failed", moved, FOR_A_MOVED_ONE);
             // What it could not say would be said, were it to come back.
             dead.kill();
 
             progress.step("all Services are deleted");
             lab.kubernetes().services().inNamespace(ManyServices.NAMESPACE).delete();
             Announced.await(0, PATIENCE, speakers.values());
-            report("a deleted Service", services, FOR_A_DELETED_ONE);
+            report("Service deleted", services, FOR_A_DELETED_ONE);
         }
 
         private Program speaker(Node node) {
@@ -107,7 +107,7 @@ final class RequestsPerService implements Measurement {
             before = now;
             double all = (controller.total() + speaker.total()) / (double) count;
             List<Measure> measures = new ArrayList<>();
-            measures.add(Measure.of("all", all, "").below(limit + SHARE_OF_ALL));
+            measures.add(Measure.of("API requests", all, "").below(limit + SHARE_OF_ALL));
             measures.addAll(measures("controller", controller, count));
             measures.addAll(measures("speaker", speaker, count));
             rows.accept(new Row(subject, measures));

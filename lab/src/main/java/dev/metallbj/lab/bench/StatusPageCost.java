@@ -51,22 +51,22 @@ final class StatusPageCost implements Measurement {
             controller.awaitReady(PATIENCE);
             Await.pause(Duration.ofSeconds(effort.of(45, 10)));
             Page page = new Page(lab);
-            progress.step("nobody looks");
-            rows.accept(row("nobody looks", controller, limits, () -> Await.pause(watched)));
+            progress.step("page closed");
+            rows.accept(row("page closed", controller, limits, () -> Await.pause(watched)));
             progress.step("the page is opened");
             double first = page.open(services);
             List<Double> answers = new ArrayList<>();
-            Row open = row("the page is open", controller, limits, () -> answers.addAll(page.follow(watched)));
+            Row open = row("page open", controller, limits, () -> answers.addAll(page.follow(watched)));
             List<Measure> measures = new ArrayList<>(open.measures());
-            measures.add(Measure.of("whole picture", first, "s"));
+            measures.add(Measure.of("initial load", first, "s"));
             measures.add(Measure.of(
-                    "answer, median", answers.stream().sorted().toList().get(answers.size() / 2), "ms"));
+                    "poll, median", answers.stream().sorted().toList().get(answers.size() / 2), "ms"));
             measures.add(Measure.of("why", page.seconds("why?service=" + ManyServices.NAMESPACE + "/service-1"), "s"));
             measures.add(Measure.of("status", page.seconds("status"), "s"));
             rows.accept(new Row(open.subject(), measures));
             progress.step("the page is closed");
             Await.pause(FORGOTTEN);
-            rows.accept(row("closed for 80 s", controller, limits, () -> Await.pause(watched)));
+            rows.accept(row("80 s after closing", controller, limits, () -> Await.pause(watched)));
         }
     }
 

@@ -36,12 +36,12 @@ class PerformancePageTest {
                 before
                 <!-- bench arp -->
 
-                |      | p99, ms                    | lost  |
-                |------|----------------------------|-------|
-                | fast | 0.250 (wanted < 1)         | –     |
-                | slow | 2 (**missed**, wanted < 1) | 1,300 |
+                | scenario | p99 (ms) | lost  |
+                |----------|----------|-------|
+                | fast     | 0.250    | –     |
+                | slow     | 2        | 1,300 |
 
-                On 2 cores, 4096 MiB, Linux 6, OpenJDK 25, load average 0.500 before.
+                Measured on 1970-01-01: 2 cores, 4096 MiB, Linux 6, OpenJDK 25, load average 0.500.
                 <!-- end -->
                 between
                 <!-- held -->
@@ -50,11 +50,21 @@ class PerformancePageTest {
     }
 
     @Test
+    void theConsoleTableShowsTargets() {
+        assertEquals("""
+                | scenario | p99 (ms)                   | lost  |
+                |----------|----------------------------|-------|
+                | fast     | 0.250 (target < 1)         | –     |
+                | slow     | 2 (**missed**, target < 1) | 1,300 |
+                """, new MarkdownTable(ROWS).text());
+    }
+
+    @Test
     void aPlaceMayAskForSomeColumns() {
         String page = PerformancePage.update(
                 "<!-- bench arp | lost -->\n<!-- end -->\n", List.of(published("arp"), published("ndp")));
 
-        assertTrue(page.contains("|      | lost  |\n|------|-------|\n| slow | 1,300 |\n\n"), page);
+        assertTrue(page.contains("| scenario | lost  |\n|----------|-------|\n| slow     | 1,300 |\n\n"), page);
     }
 
     @Test
@@ -85,18 +95,14 @@ class PerformancePageTest {
     }
 
     @Test
-    void everyFigureIsPublishedAndNamedOnThePage() throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/reference/performance.md"));
+    void everyBenchmarkIsPublishedAndListed() throws IOException {
+        String page = Files.readString(ProjectFiles.get("docs/development/benchmarks.md"));
         Set<String> published = JsonReport.read(ProjectFiles.get(NUMBERS)).stream()
                 .map(PublishedFigure::name)
                 .collect(Collectors.toSet());
         for (String name : Bench.names()) {
             assertTrue(published.contains(name), name);
-            assertTrue(
-                    Pattern.compile("(?:<!-- bench |ONLY=|ONLY=[a-z,-]+,|`)" + name + "(?: |,|`)")
-                            .matcher(page)
-                            .find(),
-                    name);
+            assertTrue(page.contains("\n| `" + name + "` |"), name);
         }
     }
 
@@ -161,11 +167,12 @@ class PerformancePageTest {
         assertEquals(0.02, measure.path("perPureWork").asDouble());
         assertFalse(measure.path("held").asBoolean());
         assertFalse(figure.at("/rows/1/measures/1").has("perPureWork"));
-        assertEquals(List.of(new PublishedFigure("arp", MACHINE, Effort.QUICK, 0.5, ROWS)), JsonReport.read(file));
+        var expected = new PublishedFigure("arp", Instant.EPOCH, MACHINE, Effort.QUICK, 0.5, ROWS);
+        assertEquals(List.of(expected), JsonReport.read(file));
     }
 
     private static PublishedFigure published(String name) {
-        return new PublishedFigure(name, MACHINE, Effort.FULL, 0.5, ROWS);
+        return new PublishedFigure(name, Instant.EPOCH, MACHINE, Effort.FULL, 0.5, ROWS);
     }
 
     private static FigureResult result(double load) {
