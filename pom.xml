@@ -62,7 +62,8 @@
     <!-- -DskipUnitTests skips Surefire only; -DskipTests skips Failsafe too. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
-    <surefire.version>3.5.4</surefire.version>
+    <!-- Versions before 3.6 do not report a class that an assumption in @BeforeAll skips. -->
+    <surefire.version>3.6.1</surefire.version>
     <logback.test.configuration>${maven.multiModuleProjectDirectory}/lab/src/main/resources/logback.xml</logback.test.configuration>
     <!-- The launcher for exec-maven-plugin. -->
     <java.launcher>${java.home}/bin/java</java.launcher>

@@ -144,6 +144,10 @@
     <!-- `make test`. Timing-sensitive tests run last, one at a time. -->
     <profile>
       <id>integration</id>
+      <properties>
+        <!-- A tag expression; -Dgroups=chart narrows both executions. -->
+        <groups>any() | none()</groups>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -163,7 +167,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>alone</groups>
+                  <groups>alone &amp; (${groups})</groups>
                   <excludedGroups>e2e,release</excludedGroups>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-alone.xml</summaryFile>
                 </configuration>
