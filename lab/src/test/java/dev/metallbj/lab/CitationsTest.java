@@ -36,7 +36,7 @@ class CitationsTest {
 
     private static final Pattern PAGE = Pattern.compile("(?<![\\w./:-])((?:[\\w.-]+/)*[\\w-]+\\.md)\\b");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s#]+)[^)\\s]*\\)");
-    private static final Pattern HEADING = Pattern.compile("([\\w-]+\\.md), \"([^\"\\\\]+)\"");
+    private static final Pattern HEADING = Pattern.compile("([\\w/-]+\\.md), \"([^\"\\\\]+)\"");
 
     /** Made by the build and by tests. */
     private static final Set<String> MADE = Set.of("contents.md", "page.md", "ADVISORIES.md");
@@ -116,7 +116,7 @@ class CitationsTest {
         int cited = 0;
         for (Map.Entry<String, String> file : TEXTS.entrySet()) {
             for (MatchResult citation : all(HEADING, file.getValue())) {
-                Path page = ProjectFiles.root().resolve("docs").resolve(citation.group(1));
+                Path page = ProjectFiles.root().resolve(citation.group(1));
                 if (Files.exists(page)) {
                     cited++;
                     if (!Files.readString(page).contains("# " + citation.group(2) + "\n")) {
