@@ -24,6 +24,7 @@ final class GroupKeyTest {
     @Test
     void noSecretIsNoKey() {
         assertTrue(GroupKey.of(new byte[0]).isEmpty());
+        assertTrue(GroupKey.of(new byte[1]).isPresent());
     }
 
     private static String derived(String secret) {

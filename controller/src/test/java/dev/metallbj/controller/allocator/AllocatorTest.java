@@ -1,0 +1,211 @@
+package dev.metallbj.controller.allocator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.AddressEntry;
+import dev.metallbj.config.InvalidTextException;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpRange;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.ServiceAllocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the allocator's operations on their own: address order, repeated calls, rejections and pool counters. */
+class AllocatorTest {
+    private static final Applicant WEB = applicant("web", "", 443);
+
+    private final Allocator allocator = new Allocator();
+
+    @Test
+    void entriesAreUsedInListOrderEachFromItsLowestAddress() throws InvalidTextException {
+        setPool(false, "203.0.113.200/31", "203.0.113.7-203.0.113.8");
+        assertEquals(List.of("203.0.113.200", "203.0.113.201", "203.0.113.7", "203.0.113.8"), allocateAll());
+    }
+
+    @Test
+    void avoidBuggyIpsSkipsAddressesAndDoesNotCountThem() throws InvalidTextException {
+        setPool(true, "198.18.4.254-198.18.5.1");
+        assertEquals(new PoolCounters(0, 0, 2, 0, 0), allocator.counters().get("lan"));
+        assertRejected(
+                Refusal.NotInAnyPool.class,
+                "[\"198.18.5.0\"] is not allowed in config",
+                allocator.assign(WEB, ips("198.18.5.0")));
+        assertEquals(List.of("198.18.4.254", "198.18.5.1"), allocateAll());
+        assertEquals(new PoolCounters(2, 0, 0, 0, 2), allocator.counters().get("lan"));
+    }
+
+    @Test
+    void aServiceKeepsItsAddressWhenItIsAllocatedAgain() throws InvalidTextException {
+        setPool(false, "203.0.113.0/29", "2001:db8::/125");
+        Allocation first = assertInstanceOf(Assignment.class, allocator.assign(WEB, ips("203.0.113.5")));
+        assertEquals(first, allocator.allocate(WEB, Families.IPV4));
+        assertEquals(first, allocator.allocateFromPool(WEB, Families.IPV4, "ignored"));
+        assertEquals(first, allocator.allocateFromPool(WEB, Families.PREFER_DUAL_IPV6_FIRST, "lan"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IPV6, ipv6", "DUAL, dual"})
+    void anAllocatedServiceCannotAskForOtherFamilies(Families wanted, String name) throws InvalidTextException {
+        setPool(false, "203.0.113.0/29", "2001:db8::/125");
+        allocator.allocate(WEB, Families.IPV4);
+        assertRejected(
+                Refusal.WrongFamily.class,
+                "IP for wrong family assigned alloc ipv4 service family " + name,
+                allocator.allocateFromPool(WEB, wanted, "lan"));
+    }
+
+    @Test
+    void aServiceHasAtMostOneAddressOfEachFamily() throws InvalidTextException {
+        setPool(false, "203.0.113.0/29", "2001:db8::/125");
+        assertRejected(
+                Refusal.SameFamily.class,
+                "\"2001:db8::1\" \"2001:db8::2\" has the same family",
+                allocator.assign(WEB, ips("2001:db8::1", "2001:db8::2")));
+        assertRejected(
+                Refusal.MoreThanTwo.class,
+                "more than two addresses",
+                allocator.assign(WEB, ips("203.0.113.1", "2001:db8::1", "2001:db8::2")));
+        assertEquals(Optional.empty(), allocator.assignment(WEB.service()));
+    }
+
+    @Test
+    void anAdditionalAddressNeedsAKnownPoolWithAFreeAddress() throws InvalidTextException {
+        setPool(false, "203.0.113.0/29", "2001:db8::1/128");
+        IpAddress existing = IpAddress.parse("203.0.113.3");
+        Applicant holder = applicant("holder", "", 53);
+        allocator.allocate(holder, Families.IPV6);
+        assertRejected(Refusal.UnknownPool.class, "unknown pool \"wan\"", allocator.additional(WEB, existing, "wan"));
+        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.additional(WEB, existing, "lan"));
+
+        allocator.unassign(holder.service());
+        assertEquals(ips("203.0.113.3", "2001:db8::1"), addresses(allocator.additional(WEB, existing, "lan")));
+    }
+
+    @Test
+    void aSharedAddressWithAPortConflictIsSkipped() throws InvalidTextException {
+        setPool(false, "203.0.113.0/31");
+        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("a", "key", 53), Families.IPV4)));
+        assertEquals(ips("203.0.113.1"), addresses(allocator.allocate(applicant("b", "key", 53), Families.IPV4)));
+        assertRejected(
+                Refusal.Exhausted.class,
+                "no available IPs",
+                allocator.allocate(applicant("c", "key", 53), Families.IPV4));
+        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("c", "key", 54), Families.IPV4)));
+    }
+
+    @Test
+    void namespaceSelectorsFollowTheLabelsOfNamespaces() throws InvalidTextException {
+        LabelSelector selector = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front")));
+        ServiceAllocation allocation = new ServiceAllocation(0, Set.of(), List.of(selector), List.of());
+        List<Pool> pools = List.of(new Pool(
+                "front",
+                Map.of(),
+                List.of(AddressEntry.parse("203.0.113.0/29")),
+                true,
+                false,
+                Optional.of(allocation)));
+
+        allocator.setPools(pools, Map.of("blog", Map.of("tier", "front"), "shop", Map.of()));
+        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.allocate(WEB, Families.IPV4));
+        assertRejected(
+                Refusal.PoolNotForThisService.class,
+                "pool front not compatible for ip assignment",
+                allocator.assign(WEB, ips("203.0.113.1")));
+
+        assertFalse(allocator
+                .setPools(pools, Map.of("blog", Map.of("tier", "front")))
+                .changed());
+        allocator.setPools(pools, Map.of("shop", Map.of("tier", "front")));
+        assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(WEB, Families.IPV4)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            203.0.113.1/32,  IPV6,                   NO_SUCH_FAMILY
+            2001:db8::1/128, IPV4,                   NO_SUCH_FAMILY
+            2001:db8::1/128, DUAL,                   NO_SUCH_FAMILY
+            2001:db8::1/128, IPV6,                   FULL
+            2001:db8::1/128, PREFER_DUAL_IPV4_FIRST, FULL
+            203.0.113.1/32,  PREFER_DUAL_IPV6_FIRST, FULL
+            """)
+    void aFullPoolIsDistinguishedFromOneWithoutTheFamily(String entry, Families families, Refusal.Why why)
+            throws InvalidTextException {
+        setPool(false, entry);
+        allocator.allocate(applicant("holder", "", 53), Families.PREFER_DUAL_IPV4_FIRST);
+        Refusal.Exhausted exhausted = assertInstanceOf(Refusal.Exhausted.class, allocator.allocate(WEB, families));
+        assertEquals(why, exhausted.pools().getFirst().why());
+    }
+
+    @Test
+    void theSameKeyWithOtherLocalBackendsDoesNotShare() throws InvalidTextException {
+        setPool(false, "203.0.113.1/32");
+        allocator.allocate(applicant("cluster", "key", 53), Families.IPV4);
+        Applicant local = new Applicant(WEB.service(), Map.of(), WEB.ports(), new SharingKey("key", "app=web"));
+        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.allocate(local, Families.IPV4));
+    }
+
+    /** As in MetalLB. Kubernetes requires a port on every LoadBalancer Service. */
+    @Test
+    void anAddressIsFreeOnceItsLastServiceWithPortsLeaves() throws InvalidTextException {
+        setPool(false, "203.0.113.1/32");
+        Applicant withPort = applicant("dns", "key", 53);
+        allocator.allocate(
+                new Applicant(new ServiceKey("shop", "portless"), Map.of(), List.of(), withPort.sharing()),
+                Families.IPV4);
+        allocator.allocate(withPort, Families.IPV4);
+        assertInstanceOf(Refusal.AddressInUse.class, allocator.assign(WEB, ips("203.0.113.1")));
+        allocator.unassign(withPort.service());
+        assertEquals(ips("203.0.113.1"), addresses(allocator.assign(WEB, ips("203.0.113.1"))));
+    }
+
+    private void setPool(boolean avoidBuggyIps, String... entries) throws InvalidTextException {
+        List<IpRange> ranges = new ArrayList<>();
+        for (String entry : entries) {
+            ranges.add(AddressEntry.parse(entry));
+        }
+        allocator.setPools(List.of(new Pool("lan", Map.of(), ranges, true, avoidBuggyIps, Optional.empty())), Map.of());
+    }
+
+    /** Allocates IPv4 addresses to new Services until the pool is exhausted. */
+    private List<String> allocateAll() {
+        List<String> addresses = new ArrayList<>();
+        while (allocator.allocate(applicant("app-" + addresses.size(), "", 80), Families.IPV4)
+                instanceof Assignment next) {
+            addresses.add(next.addresses().getFirst().toString());
+        }
+        return addresses;
+    }
+
+    private static void assertRejected(Class<? extends Refusal> type, String prefix, Allocation result) {
+        String message = assertInstanceOf(type, result).message();
+        assertTrue(message.startsWith(prefix), message);
+    }
+
+    private static List<IpAddress> addresses(Allocation result) {
+        return assertInstanceOf(Assignment.class, result).addresses();
+    }
+
+    private static List<IpAddress> ips(String... texts) {
+        return Stream.of(texts).map(IpAddress::parse).toList();
+    }
+
+    private static Applicant applicant(String name, String sharingKey, int port) {
+        return new Applicant(
+                new ServiceKey("shop", name),
+                Map.of(),
+                List.of(new ServicePort("TCP", port)),
+                new SharingKey(sharingKey, ""));
+    }
+}
