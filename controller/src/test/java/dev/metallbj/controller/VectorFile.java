@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads the vectors, which stand beside the checkout or in the folder given by {@code -Dvectors=DIR}. */
+/** Loads the MetalLB test vectors from {@code -Dvectors=DIR}, by default from {@code ../shared/vectors}. */
 public final class VectorFile {
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
@@ -29,12 +29,8 @@ public final class VectorFile {
 
     /** A whole file; the calling test is skipped, saying why, where there is none. */
     public static String text(String name) throws IOException {
-        Path file = Path.of(System.getProperty("vectors", "../shared/vectors"), name);
-        if (!Files.exists(file)) {
-            String reason = "skipped: no vectors, " + file.toAbsolutePath().normalize() + " is missing (-Dvectors=DIR)";
-            System.out.println(reason);
-            assumeTrue(false, reason);
-        }
+        Path file = locate(name);
+        assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         return Files.readString(file);
     }
 
@@ -85,5 +81,12 @@ public final class VectorFile {
         List<String> texts = new ArrayList<>();
         node.forEach(text -> texts.add(text.asText()));
         return texts;
+    }
+
+    private static Path locate(String name) {
+        // Maven sets the property. An IDE does not, and starts a test in the project's root or in the module.
+        String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
+        return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
+                .toAbsolutePath();
     }
 }

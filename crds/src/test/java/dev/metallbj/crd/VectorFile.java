@@ -1,6 +1,7 @@
 package dev.metallbj.crd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 
 /** A file of test vectors, and the custom resources in its cases. Without the file the test is skipped. */
 public final class VectorFile {
@@ -28,12 +28,15 @@ public final class VectorFile {
     }
 
     public static JsonNode read(String name) throws IOException {
-        Path file = Path.of(System.getProperty("vectors", "vectors"), name);
-        if (!Files.isReadable(file)) {
-            String reason = "skipped: no vectors at " + file + "; -Dvectors=DIR names their folder";
-            System.out.println(reason);
-            Assumptions.abort(reason);
-        }
+        Path file = locate(name);
+        assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         return new ObjectMapper().readTree(Files.readString(file, UTF_8));
+    }
+
+    private static Path locate(String name) {
+        // Maven sets the property. An IDE does not, and starts a test in the project's root or in the module.
+        String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
+        return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
+                .toAbsolutePath();
     }
 }

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,19 +10,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The vectors made with the original, in the folder that the system property {@code vectors} names; not part of this project. */
+/** Loads the MetalLB test vectors from {@code -Dvectors=DIR}, by default from {@code ../shared/vectors}. */
 public final class VectorCases {
     private VectorCases() {}
 
-    /** The whole file as text; the calling test is skipped with a printed reason where there are no vectors. */
+    /** The whole file as text; the calling test is skipped where there are no vectors. */
     public static String text(String name) {
-        String folder = System.getProperty("vectors", "");
-        Path file = Path.of(folder, name);
-        if (folder.isEmpty() || !Files.exists(file)) {
-            String reason = "SKIPPED: no vectors " + name + " in \"" + folder + "\" (-Dvectors=DIR)";
-            System.out.println(reason);
-            return abort(reason);
-        }
+        Path file = locate(name);
+        assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -44,5 +39,12 @@ public final class VectorCases {
         JsonNode cases = file(name).path("cases");
         assertFalse(cases.isEmpty(), () -> name + " has no cases");
         return cases;
+    }
+
+    private static Path locate(String name) {
+        // Maven sets the property. An IDE does not, and starts a test in the project's root or in the module.
+        String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
+        return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
+                .toAbsolutePath();
     }
 }

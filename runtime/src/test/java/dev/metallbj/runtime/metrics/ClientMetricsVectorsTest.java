@@ -19,11 +19,8 @@ class ClientMetricsVectorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"metrics-controller.txt", "metrics-speaker.txt"})
     void aFreshProgramIsScrapedAsTheOriginalIs(String name) throws IOException {
-        Path file = Path.of(System.getProperty("vectors", "")).resolve(name);
-        if (!Files.isReadable(file)) {
-            System.out.println("SKIPPED " + getClass().getSimpleName() + ": no " + file + "; give -Dvectors=DIR");
-        }
-        assumeTrue(Files.isReadable(file), "no " + file + "; give -Dvectors=DIR");
+        Path file = locate(name);
+        assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         String[] stages = Files.readString(file).split("(?m)^### .*\n");
         ExpositionText wanted = ExpositionText.parse(stages[1]);
         assertFalse(wanted.names().isEmpty(), "stage 1 of " + file);
@@ -38,5 +35,12 @@ class ClientMetricsVectorsTest {
 
     private static ClientMetrics declareClientSeries(Metrics metrics) {
         return new ClientMetrics(metrics);
+    }
+
+    private static Path locate(String name) {
+        // Maven sets the property. An IDE does not, and starts a test in the project's root or in the module.
+        String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
+        return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
+                .toAbsolutePath();
     }
 }
