@@ -72,22 +72,27 @@ class SecureMetricsTest {
         assertEquals(3, certificate.getVersion());
     }
 
+    /** A directory is reloaded at most every two seconds, so three ports share one wait. */
     @Test
-    void theFoldersCertificateIsUsedAsSoonAsThereIsAGoodOne() throws Exception {
-        int number = freePort();
-        Arguments arguments = arguments("--metrics-secure", "--metrics-cert-dir=" + folder, "--port=" + number);
-        try (HttpPort port = MetricsHttp.start(arguments, metrics, () -> _ -> new Decision.Allowed())) {
-            assertEquals("CN=metallb-metrics", subject(port.port()));
-            Files.writeString(folder.resolve("tls.crt"), "broken");
-            Files.writeString(folder.resolve("tls.key"), "broken");
+    void theFoldersCertificateIsUsedAsSoonAsThereIsAGoodOne(@TempDir Path repaired, @TempDir Path emptied)
+            throws Exception {
+        writeBrokenCertificate(repaired);
+        Certificates.write(emptied, "EC", "pkcs8");
+        try (HttpPort brokenPort = startWith(folder);
+                HttpPort repairedPort = startWith(repaired);
+                HttpPort emptiedPort = startWith(emptied)) {
+            assertEquals("CN=metallb-metrics", subject(brokenPort.port()));
+            assertEquals("CN=metallb-metrics", subject(repairedPort.port()));
+            assertEquals("CN=EC", subject(emptiedPort.port()));
+
+            writeBrokenCertificate(folder);
+            Certificates.write(repaired, "EC", "pkcs8");
+            Files.delete(emptied.resolve("tls.key"));
             Thread.sleep(2100);
-            assertEquals("CN=metallb-metrics", subject(port.port()));
-            Certificates.write(folder, "EC", "pkcs8");
-            Thread.sleep(2100);
-            assertEquals("CN=EC", subject(port.port()));
-            Files.delete(folder.resolve("tls.key"));
-            Thread.sleep(2100);
-            assertEquals("CN=EC", subject(port.port()), "the last good one stays");
+
+            assertEquals("CN=metallb-metrics", subject(brokenPort.port()));
+            assertEquals("CN=EC", subject(repairedPort.port()));
+            assertEquals("CN=EC", subject(emptiedPort.port()), "the last good one stays");
         }
     }
 
@@ -111,6 +116,16 @@ class SecureMetricsTest {
                     200,
                     client.send(plain, HttpResponse.BodyHandlers.discarding()).statusCode());
         }
+    }
+
+    private HttpPort startWith(Path directory) throws Exception {
+        Arguments arguments = arguments("--metrics-secure", "--metrics-cert-dir=" + directory, "--port=" + freePort());
+        return MetricsHttp.start(arguments, metrics, () -> _ -> new Decision.Allowed());
+    }
+
+    private static void writeBrokenCertificate(Path directory) throws Exception {
+        Files.writeString(directory.resolve("tls.crt"), "broken");
+        Files.writeString(directory.resolve("tls.key"), "broken");
     }
 
     private static int freePort() throws Exception {
