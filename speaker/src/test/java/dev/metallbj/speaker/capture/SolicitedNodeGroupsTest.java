@@ -39,8 +39,7 @@ class SolicitedNodeGroupsTest {
 
     SolicitedNodeGroupsTest() {
         if (!Files.exists(SHOWN)) {
-            System.out.println("skipped: the kernel has no IPv6, there is no " + SHOWN);
-            abort("no IPv6");
+            abort("the kernel has no IPv6: " + SHOWN + " is missing");
         }
     }
 

@@ -23,7 +23,7 @@ import org.pcap4j.core.Pcaps;
 import org.pcap4j.packet.namednumber.DataLinkType;
 
 /** Real frames through the real libpcap: its compiler and its filter machine, which is the kernel's. */
-class ArpFilterTest {
+class ArpFilterIT {
     private static final long CLIENT = 0x0200_5e10_0001L;
     private static final int CLIENT_IP = ip("192.0.2.1");
     private static final String OURS = "198.51.100.77";
@@ -34,9 +34,7 @@ class ArpFilterTest {
         try {
             return Pcaps.openDead(DataLinkType.EN10MB, 64);
         } catch (PcapNativeException | LinkageError missing) {
-            String reason = "libpcap is not installed (Debian: libpcap0.8): " + missing;
-            System.out.println("skipped: " + reason);
-            return abort(reason);
+            return abort("libpcap is not installed (Debian: libpcap0.8): " + missing);
         }
     }
 

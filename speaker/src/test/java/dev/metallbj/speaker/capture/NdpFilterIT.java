@@ -22,7 +22,7 @@ import org.pcap4j.core.Pcaps;
 import org.pcap4j.packet.namednumber.DataLinkType;
 
 /** Real frames through the real libpcap: its compiler and its filter machine, which is the kernel's. */
-class NdpFilterTest {
+class NdpFilterIT {
     private static final long CLIENT = 0x0200_5e10_0001L;
     private static final long OTHER = 0x0200_5e10_0002L;
     private static final IpAddress LOCAL = IpAddress.parse("fe80::1");
@@ -34,9 +34,7 @@ class NdpFilterTest {
         try {
             return Pcaps.openDead(DataLinkType.EN10MB, 128);
         } catch (PcapNativeException | LinkageError missing) {
-            String reason = "libpcap is not installed (Debian: libpcap0.8): " + missing;
-            System.out.println("skipped: " + reason);
-            return abort(reason);
+            return abort("libpcap is not installed (Debian: libpcap0.8): " + missing);
         }
     }
 

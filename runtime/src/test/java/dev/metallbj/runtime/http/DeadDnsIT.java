@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A process whose name server swallows every question: in a network of its own, where what is sent to it goes nowhere.
  * The clients have an address that is in no hosts file.
  */
-class DeadDnsTest {
+@Tag("netns")
+class DeadDnsIT {
 
     private static final String NETWORK = """
             set -eu
@@ -39,9 +41,6 @@ class DeadDnsTest {
     @Test
     void theWebhooksPortAnswersAtOnce() throws Exception {
         String missing = missing();
-        if (!missing.isEmpty()) {
-            System.out.println("SKIPPED " + getClass().getSimpleName() + ": " + missing);
-        }
         assumeTrue(missing.isEmpty(), missing);
         Files.writeString(folder.resolve("resolv.conf"), "nameserver 198.51.100.53\noptions timeout:2 attempts:1\n");
         Certificates.write(folder, "EC", "pkcs8");
