@@ -56,7 +56,7 @@ final class ProtocolFormulasTest {
         Suspicion suspicion = Suspicion.of("first", Parameters.WAN, false, 7, 0, Silence.TOTAL);
         assertEquals(4, suspicion.wanted());
         assertEquals(Duration.ofSeconds(30).toNanos(), suspicion.min());
-        assertEquals(Duration.ofSeconds(180).toNanos(), suspicion.timeout());
+        assertEquals(Duration.ofMinutes(3).toNanos(), suspicion.timeout());
         assertFalse(suspicion.confirm("first"), "the accuser cannot confirm its own suspicion");
 
         for (long millis : new long[] {115_398, 77_609, 50_797, 30_000}) {
