@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 
-/** The process of {@link DeadDnsTest}: prints how long a look-up of the system takes, and calls of a port of ours. Milliseconds. */
+/** The process of {@link DeadDnsIT}: prints how long a look-up of the system takes, and calls of a port of ours. Milliseconds. */
 final class DeadDnsCalls {
 
     private static final InetAddress OUTSIDE = address(198, 51, 100, 1);
