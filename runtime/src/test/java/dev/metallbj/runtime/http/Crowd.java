@@ -18,8 +18,6 @@ final class Crowd implements AutoCloseable {
     /** A connection from a client address of its own: 127.0.0.N. */
     static Socket connect(int client, int port) throws IOException {
         Socket socket = new Socket();
-        // With Nagle's algorithm, the request after a TLS handshake waits 40 ms for a delayed ACK.
-        socket.setTcpNoDelay(true);
         socket.bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) client}), 0));
         socket.connect(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), LIMIT_MILLIS);
         socket.setSoTimeout(LIMIT_MILLIS);

@@ -318,7 +318,6 @@ class PostPortTest {
     private static SSLSocket handshaken(HttpPort port) throws Exception {
         SSLSocket socket = (SSLSocket)
                 TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port());
-        socket.setTcpNoDelay(true);
         socket.startHandshake();
         return socket;
     }
