@@ -1,4 +1,4 @@
-# The speakers use their nodes' networks, which Pod Security admits here only.
+# The speakers use host networking, which requires the privileged Pod Security level.
 apiVersion: v1
 kind: Namespace
 metadata:

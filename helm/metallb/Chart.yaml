@@ -1,6 +1,6 @@
 apiVersion: v2
 name: metallb
-description: Load balancer for clusters without a cloud's, by ARP and neighbour discovery (MetalLB's layer 2 mode)
+description: A MetalLB-compatible load balancer for bare-metal Kubernetes clusters, with layer 2 (ARP, NDP) and BGP modes
 type: application
 version: 0.2.0
 appVersion: 0.2.0

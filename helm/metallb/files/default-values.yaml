@@ -1,10 +1,10 @@
-# Written by `make chart`: a copy of values.yaml, which templates cannot read. Do not edit.
-# Default values. README.md describes every key, and those that are accepted from MetalLB's charts.
+# Copied from values.yaml by `make chart`, because templates cannot read that file. Do not edit.
+# Default values. README.md describes every key, including the keys accepted for compatibility with MetalLB's charts.
 
-# One image for both programs; controller.image and speaker.image override it, field by field.
+# The controller and the speaker share one image. controller.image and speaker.image override individual fields.
 image:
   repository: localhost/metallb-java
-  # Empty: the chart's version.
+  # Defaults to the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
 
@@ -13,7 +13,8 @@ nameOverride: ""
 fullnameOverride: ""
 loadBalancerClass: ""
 
-# Pools and advertisements that the controller creates: {name: ..., and the fields of the object's spec}.
+# IPAddressPools and L2Advertisements for the controller to create. Each entry has a name and the object's spec fields,
+# for example {name: lan, addresses: [192.0.2.10-192.0.2.50]}.
 ipAddressPools: []
 l2Advertisements: []
 
@@ -36,7 +37,7 @@ controller:
   image: {}
   command: ""
   extraArgs: []
-  # Empty: RollingUpdate; with one replica the old Pod ends before the new one starts.
+  # Defaults to RollingUpdate. With one replica, the old Pod is terminated without waiting for the new one.
   strategy: {}
   serviceAccount:
     create: true
@@ -90,12 +91,12 @@ speaker:
   wanConfig: false
   standIn: 2m
   bgp:
-    # false: BGPPeers and the other BGP objects are ignored.
+    # If false, the speakers ignore BGPPeers and all other BGP objects.
     enabled: true
     cordon: deprefer
     drainTime: 2s
     localDelay: 0s
-  # Empty: <full name>-memberlist.
+  # Name of the Secret that holds the gossip key. Defaults to <fullname>-memberlist.
   secretName: ""
   image: {}
   command: ""
@@ -137,9 +138,10 @@ speaker:
 
 crds:
   enabled: true
-  # false: an installation of frr-k8s brings the definition of BGPSessionState.
+  # Set to false if frr-k8s already installs the BGPSessionState CRD.
   bgpSessionState: true
-  # Ignore: while no controller answers, objects are stored without validation, and the controller reports what is wrong later.
+  # With Ignore, the API server stores objects without validation while the webhook is unavailable, and the controller
+  # reports any errors later. With Fail, the API server rejects them.
   validationFailurePolicy: Ignore
 
 networkpolicies:
@@ -150,7 +152,7 @@ networkpolicies:
 prometheus:
   scrapeAnnotations: false
   metricsPort: 7472
-  # Empty: plain HTTP, unless other values imply HTTPS.
+  # Set to true to serve metrics over HTTPS. If unset, metrics use plain HTTP unless other values imply HTTPS.
   secureMetrics:
   rbacPrometheus: true
   serviceAccount: ""
@@ -179,7 +181,7 @@ prometheus:
     interval: ""
     metricRelabelings: []
     relabelings: []
-  # Alerts for the Prometheus Operator; their texts and conditions are in files/prometheus/rules.yaml.
+  # Alerts for the Prometheus Operator. The expressions and messages are in files/prometheus/rules.yaml.
   prometheusRule:
     enabled: false
     additionalLabels: {}
@@ -196,7 +198,7 @@ prometheus:
       enabled: true
       labels:
         severity: critical
-      # Regular expression for pools that may be full.
+      # Regular expression that matches the pools to exclude from this alert.
       excludePools: ""
     addressPoolUsage:
       enabled: true
@@ -231,11 +233,11 @@ prometheus:
       enabled: true
       labels:
         severity: critical
-    # Additional rules, in Prometheus' format.
+    # Additional alerting rules, in Prometheus rule format.
     extraAlerts: []
 
 grafana:
-  # The dashboard as a ConfigMap, which the sidecar of Grafana's chart finds by its label.
+  # Creates a ConfigMap with the dashboard. The Grafana chart's sidecar discovers it by its labels.
   dashboard:
     enabled: false
     labels:

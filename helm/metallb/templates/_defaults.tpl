@@ -1,13 +1,14 @@
 {{/*
-Makes .Values whole, in place: a key without a value ("crds:" with everything below it commented out) is the default, and a number where text is
-meant is its text. To Helm such a key says that the default is to be deleted. What is free in its form (a securityContext, a tlsConfig) is
-not filled up inside, so that single fields of it can still be deleted.
+Normalizes .Values in place. A null key (such as "crds:" with everything below it commented out) gets its default,
+although Helm treats null as a request to delete the default. A number is converted to a string where a string is
+expected. Free-form maps (securityContext, tlsConfig) are not filled in recursively, so users can still delete
+individual fields.
 */}}
 {{- define "metallb.defaults" -}}
 {{- with .Values.prometheus -}}
 {{- $rbac := .rbacPrometheus -}}
 {{- if kindIs "map" $rbac -}}
-{{- /* The form of 0.13.5. */ -}}
+{{- /* MetalLB's chart 0.13.5 uses a map here. */ -}}
 {{- $_ := set . "rbacPrometheus" $rbac.enabled -}}
 {{- range $key := list "serviceAccount" "namespace" -}}{{- $_ := set $.Values.prometheus $key (index $.Values.prometheus $key | default (index $rbac $key)) -}}{{- end -}}
 {{- end -}}
@@ -33,7 +34,9 @@ not filled up inside, so that single fields of it can still be deleted.
 {{- end -}}
 {{- end -}}
 
-{{/* A value as text: a large whole number without an exponent, nothing as nothing. */}}
+{{/*
+Converts a value to a string. Large integers are printed without an exponent, and null becomes an empty string.
+*/}}
 {{- define "metallb.text" -}}
 {{- if kindIs "invalid" . -}}
 {{- else if and (kindIs "float64" .) (eq (floor .) .) -}}

@@ -1,6 +1,6 @@
-{{/* Which image runs, and which of those that values name are MetalLB's. */}}
+{{/* Selects the image to run and detects values that refer to MetalLB's images. */}}
 
-{{/* The image of {root, component}, from the component's fields and where it has none, from those of both. */}}
+{{/* Renders the image for {root, component}. The component's image fields override the shared ones. */}}
 {{- define "metallb.image" -}}
 {{- $own := include "metallb.ownImage" . | fromYaml -}}
 {{- $both := .root.Values.image -}}
@@ -13,8 +13,8 @@ imagePullPolicy: {{ . }}
 {{- end -}}
 
 {{/*
-For which processors (kubernetes.io/arch) the image of {root, component} is made, with commas between. Empty: not known, as of every image but the chart's
-default one.
+Returns the comma-separated CPU architectures (kubernetes.io/arch) that the image for {root, component} supports. They
+are known only for the chart's default image; for any other image the result is empty.
 */}}
 {{- define "metallb.processors" -}}
 {{- $values := .root.Files.Get "files/default-values.yaml" | fromYaml -}}
@@ -25,8 +25,9 @@ default one.
 {{- end -}}
 
 {{/*
-What {root, component}.image says about this program's image, as {repository, tag, pullPolicy, original}. The defaults of MetalLB's charts, which
-stand in every copy of them, mean "the program's own image", and so does one of MetalLB's versions as the only thing that is said; "original" is what was left out.
+Returns the image override of {root, component} as {repository, tag, pullPolicy, original}. MetalLB's default repository
+appears in every copy of its values.yaml, so it is treated as no override. So is a MetalLB version tag when no
+repository is set. "original" describes the value that was ignored.
 */}}
 {{- define "metallb.ownImage" -}}
 {{- $image := (index .root.Values .component).image | default dict -}}
@@ -47,9 +48,10 @@ stand in every copy of them, mean "the program's own image", and so does one of 
 {{- end -}}
 
 {{/*
-"yes" if {repository, tag, certain} is an image of MetalLB's under another name: its own or a repackager's at a public registry, or a mirror of one. A mirror's
-name may also be one that somebody gave to this program's image. So it counts with a tag of MetalLB's, and with one that says nothing unless it is "certain" that
-this program is meant.
+Returns "yes" if {repository, tag, certain} is a MetalLB image: an official or repackaged image in a public registry, or
+a mirror of one. A name that resembles a mirror could also be a renamed metallb-java image. It therefore counts as
+MetalLB only if it has a MetalLB version tag, or if it has a generic tag and "certain" (the image is known to be
+metallb-java) is false.
 */}}
 {{- define "metallb.isMetalLB" -}}
 {{- $reference := regexReplaceAll "@.*$" .repository "" -}}

@@ -1,13 +1,15 @@
 {{/*
-The configuration that MetalLB had in a ConfigMap before 0.13, as objects; nothing if it has no pools. Takes {root, key, config}: what was in the ConfigMap, or its text,
-or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with an L2Advertisement of the same name, or with its BGPAdvertisements.
+Converts MetalLB's pre-0.13 ConfigMap configuration to custom resources. Returns nothing if it has no pools. Takes
+{root, key, config}, where config is the configuration as a map or a string, or the whole ConfigMap, and key is the name
+of the value. Each pool becomes an IPAddressPool plus either an L2Advertisement of the same name or its
+BGPAdvertisements.
 */}}
 {{- define "metallb.inlineObjects" -}}
 {{- $config := kindIs "string" .config | ternary (toString .config | fromYaml) .config -}}
 {{- with ($config.data | default $config).config -}}
 {{- $config = kindIs "string" . | ternary (toString . | fromYaml) . -}}
 {{- end -}}
-{{- with $config.Error -}}{{- fail (printf "%s is not read: pools are custom resources now. It cannot be converted, because it is not YAML: %s" $.key .) -}}{{- end -}}
+{{- with $config.Error -}}{{- fail (printf "%s is not supported: pools are configured with custom resources. It cannot be converted because it is not valid YAML. Fix the syntax error or remove the value: %s" $.key .) -}}{{- end -}}
 {{- $objects := list -}}
 {{- $names := dict -}}
 {{- $pools := index $config "address-pools" | default list -}}
@@ -21,7 +23,7 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- $spec := dict "addresses" (kindIs "slice" $addresses | ternary $addresses (list $addresses | compact)) -}}
 {{- if eq (index $pool "auto-assign" | toString) "false" -}}{{- $_ := set $spec "autoAssign" false -}}{{- end -}}
 {{- if eq (index $pool "avoid-buggy-ips" | toString) "true" -}}{{- $_ := set $spec "avoidBuggyIPs" true -}}{{- end -}}
-{{- $renamed := printf "# Its name was %q, which is not valid for an object. Services that request it by annotation need the new name." $old -}}
+{{- $renamed := printf "# Renamed from %q, which is not a valid object name. Update Services that request this pool by annotation." $old -}}
 {{- $objects = append $objects (dict "kind" "IPAddressPool" "name" $name "spec" $spec "remark" (eq $name $old | ternary "" $renamed)) -}}
 {{- $ofPool := dict "ipAddressPools" (list $name) -}}
 {{- if eq (toString $pool.protocol | lower) "bgp" -}}
@@ -42,13 +44,16 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- $documents = append $documents (list .remark $yaml | compact | join "\n") -}}
 {{- end -}}
 {{- with keys (omit $config "address-pools" "peers" "bfd-profiles" "bgp-communities") | sortAlpha | join ", " -}}
-{{- $documents = append $documents (printf "# Left out, because it is unknown: %s" .) -}}
+{{- $documents = append $documents (printf "# These unknown keys were not converted: %s" .) -}}
 {{- end -}}
 {{- join "\n---\n" $documents -}}
 {{- end -}}
 {{- end -}}
 
-{{/* Peers, profiles and names of communities of such a configuration, as a JSON list of {kind, name, spec, remark}. Passwords are not printed. */}}
+{{/*
+Converts the peers, BFD profiles and community aliases of a pre-0.13 configuration to a JSON list of {kind, name, spec,
+remark}. Passwords are omitted.
+*/}}
 {{- define "metallb.inlineBgp" -}}
 {{- $objects := list -}}
 {{- range $index, $spec := include "metallb.inlineEntries" .peers | fromJsonArray -}}
@@ -57,7 +62,7 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- with $spec.nodeSelectors -}}{{- $_ := set $spec "nodeSelectors" (include "metallb.inlineEntries" . | fromJsonArray) -}}{{- end -}}
 {{- if $spec.password -}}
 {{- $_ := set $spec "passwordSecret" (dict "name" $name) -}}
-{{- $remark = printf "# It has a password. In its namespace: kubectl create secret generic %s --type=kubernetes.io/basic-auth --from-literal=password=..." $name -}}
+{{- $remark = printf "# This peer has a password. Create its Secret in the same namespace: kubectl create secret generic %s --type=kubernetes.io/basic-auth --from-literal=password=..." $name -}}
 {{- end -}}
 {{- $objects = append $objects (dict "kind" "BGPPeer" "name" $name "spec" (omit $spec "password") "remark" $remark) -}}
 {{- end -}}
@@ -73,7 +78,9 @@ or the whole ConfigMap, and the value's key. Each pool is an IPAddressPool with 
 {{- toJson $objects -}}
 {{- end -}}
 
-{{/* The maps of a list, or a single one, as a JSON list with their keys as the custom resources spell them. */}}
+{{/*
+Converts a list of maps, or a single map, to a JSON list and renames the keys to the custom resource field names.
+*/}}
 {{- define "metallb.inlineEntries" -}}
 {{- $irregular := dict "my-asn" "myASN" "peer-asn" "peerASN" "router-id" "routerID" "ebgp-multihop" "ebgpMultiHop" "localpref" "localPref" -}}
 {{- $entries := list -}}

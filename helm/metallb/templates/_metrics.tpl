@@ -1,8 +1,8 @@
-{{/* How the metrics of {root, component} are served, and scraped. */}}
+{{/* Helpers for serving and scraping the metrics of {root, component}. */}}
 
 {{/*
-The Secret with their certificate. Values of 0.13 to 0.15 have it below "prometheus" and mean it only together with a port for HTTPS; those of 0.16 have it
-below "tls".
+Returns the name of the Secret with the metrics certificate. MetalLB's charts 0.13 to 0.15 set it under "prometheus",
+where it applies only together with secureMetricsPort. Chart 0.16 sets it under "tls".
 */}}
 {{- define "metallb.metricsSecret" -}}
 {{- $key := printf "%sMetricsTLSSecret" .component -}}
@@ -11,8 +11,9 @@ below "tls".
 {{- end -}}
 
 {{/*
-"yes" if they speak HTTPS: with a Secret, and without one where the values ask for it. MetalLB 0.16 speaks nothing else, so a copy of its chart's defaults asks for
-it too; no older chart has these two ports.
+Returns "yes" if metrics are served over HTTPS, either because a certificate Secret is set or because the values request
+it. MetalLB 0.16 serves only HTTPS, so a copy of its default values counts as a request. Ports 9120 and 9121 identify
+such a copy, because no older chart uses both.
 */}}
 {{- define "metallb.metricsOverHttps" -}}
 {{- $prometheus := .root.Values.prometheus -}}
@@ -27,7 +28,7 @@ it too; no older chart has these two ports.
 {{- ternary $prometheus.secureMetricsPort $prometheus.metricsPort (not (empty $secure)) -}}
 {{- end -}}
 
-{{/* The port's name in the Pods and in the Service; monitors and policies of users select by it. */}}
+{{/* Names of the metrics port in the Pods and in the Service. Users' monitors and policies refer to these names. */}}
 {{- define "metallb.metricsPodPort" -}}
 {{- include "metallb.metricsOverHttps" . | empty | ternary "monitoring" "metricshttps" -}}
 {{- end -}}
@@ -52,7 +53,7 @@ it too; no older chart has these two ports.
 {{- end }}
 {{- end -}}
 
-{{/* What both kinds of monitors say about an endpoint, from their values. */}}
+{{/* Renders the endpoint settings that ServiceMonitors and PodMonitors have in common. */}}
 {{- define "metallb.scrape" -}}
 {{- with .interval }}
 interval: {{ . }}

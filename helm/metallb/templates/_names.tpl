@@ -1,10 +1,10 @@
-{{/* Names and labels. Those of the workloads and their selectors are addressed by users and must not change. */}}
+{{/* Names and labels. Users depend on the workload names and selectors, so those must not change. */}}
 
 {{- define "metallb.name" -}}
 {{- .Values.nameOverride | default .Chart.Name | trunc 63 | trimSuffix "-" -}}
 {{- end -}}
 
-{{/* The release's name if it has the chart's name in it, else both. */}}
+{{/* Returns the release name if it contains the chart name, and <release>-<chart> otherwise. */}}
 {{- define "metallb.fullname" -}}
 {{- $name := .Values.nameOverride | default .Chart.Name -}}
 {{- $both := contains $name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $name) -}}
@@ -23,19 +23,19 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}
 
-{{/* Of {root, component}: the account of a workload; the namespace's own where none is to be made and none is named. */}}
+{{/* Returns the ServiceAccount name for {root, component}, or "default" if none is created or named. */}}
 {{- define "metallb.serviceAccountName" -}}
 {{- $account := (index .root.Values .component).serviceAccount -}}
 {{- $made := printf "%s-%s" (include "metallb.fullname" .root) .component -}}
 {{- $account.name | default (ternary $made "default" $account.create) -}}
 {{- end -}}
 
-{{/* The Secret of gossip; the controller makes it. */}}
+{{/* Name of the Secret that holds the gossip key. The controller creates it. */}}
 {{- define "metallb.secretName" -}}
 {{- .Values.speaker.secretName | default (printf "%s-memberlist" (include "metallb.fullname" .)) | trunc 63 | trimSuffix "-" -}}
 {{- end -}}
 
-{{/* The ConfigMap that carries pools and advertisements of the values. */}}
+{{/* Name of the ConfigMap that holds the pools and advertisements from the values. */}}
 {{- define "metallb.objectsName" -}}
 {{- include "metallb.fullname" . }}-values-objects
 {{- end -}}

@@ -1,6 +1,7 @@
 {{/*
-Pools and advertisements of the values as a JSON array of objects. They stand at the top or below "spec". They are no objects of the
-release: Helm could not find their kinds before the CRDs of the same release, and would delete the pools with it.
+Returns the pools and advertisements from the values (top level or under "spec") as a JSON array. They are not part of
+the release, because Helm cannot resolve their kinds before the release's CRDs exist and would delete the pools on
+uninstall.
 */}}
 {{- define "metallb.objects" -}}
 {{- $objects := list -}}
@@ -10,7 +11,7 @@ release: Helm could not find their kinds before the CRDs of the same release, an
 {{- range $item := concat (index $.Values $key | default list) (index $below $key | default list) -}}
 {{- $name := include "metallb.text" $item.name -}}
 {{- if hasKey $names $name -}}
-{{- fail (printf "%s: the name %q is used twice; give each %s a name of its own (they may be at the top of the values or below \"spec\")" $key $name $kind) -}}
+{{- fail (printf "%s: the name %q is used twice; give each %s a unique name (check both the top-level list and the list under \"spec\")" $key $name $kind) -}}
 {{- end -}}
 {{- $_ := set $names $name true -}}
 {{- $metadata := dict "name" $name "namespace" $.Release.Namespace -}}
@@ -24,7 +25,7 @@ release: Helm could not find their kinds before the CRDs of the same release, an
 {{- toPrettyJson $objects -}}
 {{- end -}}
 
-{{/* Takes out of a map, in place and at every depth, the keys without a value: the API server would refuse them. */}}
+{{/* Recursively removes null keys from a map, in place, because the API server would reject them. */}}
 {{- define "metallb.dropEmptied" -}}
 {{- range $key, $value := . -}}
 {{- if kindIs "invalid" $value -}}

@@ -1,10 +1,10 @@
-{{/* What both workloads have in their Pods. Each takes {root, component}. */}}
+{{/* Pod settings shared by the controller and the speaker. Each helper takes {root, component}. */}}
 
 {{- define "metallb.command" -}}
 command: [{{ (index .root.Values .component).command | default (printf "/%s" .component) | quote }}]
 {{- end -}}
 
-{{/* Arguments that both programs know. */}}
+{{/* Flags that both components accept. */}}
 {{- define "metallb.arguments" -}}
 {{- $values := .root.Values -}}
 {{- $own := index $values .component -}}
@@ -39,7 +39,7 @@ command: [{{ (index .root.Values .component).command | default (printf "/%s" .co
 {{- end }}
 {{- end -}}
 
-{{/* Until 0.15 these two stood below "controller". */}}
+{{/* MetalLB's charts up to 0.15 set these two values under "controller". */}}
 {{- define "metallb.tlsMinVersion" -}}
 {{- .root.Values.tls.minVersion | default .root.Values.controller.tlsMinVersion | default "" -}}
 {{- end -}}
@@ -48,7 +48,7 @@ command: [{{ (index .root.Values .component).command | default (printf "/%s" .co
 {{- .root.Values.tls.cipherSuites | default .root.Values.controller.tlsCipherSuites | default "" -}}
 {{- end -}}
 
-{{/* The user's labels of a workload and its Pods, without those that selectors need. */}}
+{{/* Renders the user's labels for a workload and its Pods, except those that selectors depend on. */}}
 {{- define "metallb.ownLabels" -}}
 {{- $fixed := list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" "app" "component" -}}
 {{- range $key, $value := (index .root.Values .component).labels }}
@@ -82,7 +82,7 @@ labels:
   component: {{ .component }}
 {{- end -}}
 
-{{/* Where a Pod may run, and with whose images. */}}
+{{/* Renders the scheduling constraints and image pull secrets. */}}
 {{- define "metallb.placement" -}}
 {{- $own := index .root.Values .component -}}
 {{- with .root.Values.imagePullSecrets }}
@@ -106,7 +106,10 @@ affinity:
 {{- end }}
 {{- end -}}
 
-{{/* The user's affinity; where the image is made for some processors only, each of its terms asks for one of these too, because one term is enough. */}}
+{{/*
+Renders the user's affinity. If the image supports only some CPU architectures, that requirement is added to every node
+selector term, because a node has to match only one term.
+*/}}
 {{- define "metallb.affinity" -}}
 {{- $affinity := deepCopy ((index .root.Values .component).affinity | default dict) -}}
 {{- with include "metallb.processors" . -}}
@@ -114,7 +117,7 @@ affinity:
 {{- $nodes := $affinity.nodeAffinity | default dict -}}
 {{- $required := $nodes.requiredDuringSchedulingIgnoredDuringExecution | default dict -}}
 {{- range $required.nodeSelectorTerms -}}
-{{- /* An empty term matches no node, and is to stay so. */ -}}
+{{- /* An empty term matches no node and must stay empty. */ -}}
 {{- if and . (or .matchExpressions .matchFields) -}}
 {{- $_ := set . "matchExpressions" (append (.matchExpressions | default list) $processor) -}}
 {{- end -}}
@@ -128,7 +131,7 @@ affinity:
 {{- with $affinity }}{{ toYaml . }}{{ end -}}
 {{- end -}}
 
-{{/* The ports that its probes name, by probe. */}}
+{{/* Returns the ports configured for the enabled probes, keyed by probe name. */}}
 {{- define "metallb.healthPorts" -}}
 {{- $own := index .root.Values .component -}}
 {{- $ports := dict -}}
@@ -143,7 +146,10 @@ affinity:
 {{- include "metallb.healthPorts" . | fromYaml | values | first | default 17472 -}}
 {{- end -}}
 
-{{/* Where a program that uses the node's network answers its probes: to the kubelet of this node alone. Empty: on all addresses of the Pod. */}}
+{{/*
+Returns the health endpoint's bind address. The speaker uses host networking, so it binds to loopback, which the local
+kubelet can reach. An empty result means all of the Pod's addresses.
+*/}}
 {{- define "metallb.healthHost" -}}
 {{- if eq .component "speaker" }}127.0.0.1{{ end -}}
 {{- end -}}

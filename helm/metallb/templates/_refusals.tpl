@@ -1,11 +1,11 @@
-{{/* What ends an installation before anything is rendered, because something else would come of it than is meant. */}}
+{{/* Fails before anything is rendered if the values would install something other than what the user intends. */}}
 {{- define "metallb.refusals" -}}
 {{- include "metallb.refusedImages" . -}}
 {{- include "metallb.refusedPorts" . -}}
 {{- include "metallb.refusedInline" . -}}
 {{- end -}}
 
-{{/* Images of MetalLB's, all at once. Its chart's defaults are none of them: see metallb.ownImage. */}}
+{{/* Reports all MetalLB images in one error. MetalLB's chart defaults are exempt; see metallb.ownImage. */}}
 {{- define "metallb.refusedImages" -}}
 {{- $both := .Values.image -}}
 {{- $controller := include "metallb.ownImage" (dict "root" . "component" "controller") | fromYaml -}}
@@ -18,29 +18,29 @@
 {{- end -}}
 {{- end -}}
 {{- with $found -}}
-{{- fail (printf `the values name MetalLB's images, which would start MetalLB instead of this program:
+{{- fail (printf `these values refer to MetalLB images and would run MetalLB instead of metallb-java:
 %s
-Delete these lines. Controller and speaker share one image, which is set once:
+Remove these values. The controller and the speaker share one image, which you set like this:
   image:
     repository: registry.example/you/metallb-java
     tag: %q
-If an image above is this program under another name, set image.repository to that name.` (join "\n" .) $.Chart.AppVersion) -}}
+If an image listed above is a renamed metallb-java image, set image.repository to that name.` (join "\n" .) $.Chart.AppVersion) -}}
 {{- end -}}
 {{- end -}}
 
-{{/* A program answers all its probes on one port. */}}
+{{/* A component serves all of its probes on one port. */}}
 {{- define "metallb.refusedPorts" -}}
 {{- range $component := list "controller" "speaker" -}}
 {{- $ports := include "metallb.healthPorts" (dict "root" $ "component" $component) | fromYaml -}}
 {{- if gt (len (values $ports | uniq)) 1 -}}
 {{- $said := list -}}
 {{- range $probe, $port := $ports -}}{{- $said = append $said (printf "%s.%s.port is %v" $component $probe $port) -}}{{- end -}}
-{{- fail (printf "%s: the %s answers all its probes on one port; set the same port for all of them, or none (17472)" (join ", " $said) $component) -}}
+{{- fail (printf "%s: the %s serves all probes on one port. Set the same port for every probe, or leave the ports unset to use 17472" (join ", " $said) $component) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 
-{{/* Pools where MetalLB had them before 0.13: nothing reads them, and without pools every Service waits for ever. */}}
+{{/* Rejects pre-0.13 pool configuration. Ignoring it would leave every Service pending. */}}
 {{- define "metallb.refusedInline" -}}
 {{- with .Values.configInline -}}
 {{- include "metallb.refuseInline" (dict "root" $ "key" "configInline" "config" .) -}}
@@ -49,7 +49,7 @@ If an image above is this program under another name, set image.repository to th
 {{- with ((lookup "v1" "ConfigMap" $.Release.Namespace .).data | default dict).config -}}
 {{- include "metallb.refuseInline" (dict "root" $ "key" "existingConfigMap" "config" .) -}}
 {{- end -}}
-{{- fail (printf `existingConfigMap is not read: pools are custom resources now. Remove it from the values. To convert the pools of the ConfigMap:
+{{- fail (printf `existingConfigMap is not supported: pools are configured with custom resources. Remove it from the values. To convert the pools in the ConfigMap, run:
   kubectl get configmap %s -n %s -o yaml > old.yaml
   helm template metallb CHART -n %s --set-file configInline=old.yaml` . $.Release.Namespace $.Release.Namespace) -}}
 {{- end -}}
@@ -58,7 +58,7 @@ If an image above is this program under another name, set image.repository to th
 {{- define "metallb.refuseInline" -}}
 {{- $objects := include "metallb.inlineObjects" . -}}
 {{- if not $objects -}}
-{{- fail (printf "%s is not read: pools are custom resources now. It has no address-pools to convert; remove it from the values" .key) -}}
+{{- fail (printf "%s is not supported: pools are configured with custom resources. It has no address-pools to convert; remove it from the values" .key) -}}
 {{- end -}}
-{{- fail (printf "%s is not read: pools are custom resources now. Remove it from the values and install. Then save the same pools as below in pools.yaml, and run\n  kubectl apply -f pools.yaml\n\n%s\n" .key $objects) -}}
+{{- fail (printf "%s is not supported: pools are configured with custom resources. Remove it from the values and install the chart. Then save the converted resources below as pools.yaml and run:\n  kubectl apply -f pools.yaml\n\n%s\n" .key $objects) -}}
 {{- end -}}

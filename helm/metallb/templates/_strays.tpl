@@ -1,6 +1,7 @@
 {{/*
-Keys of the values that the chart does not know, or accepts without effect, one per line as "unknown a.b" or "none a.b". Takes {values,
-prefix, known}; "known" is files/known-keys.yaml: path to group, used or none. Helm's schema could only refuse them.
+Lists the keys in the values that are unknown or ignored, one per line, as "unknown a.b" or "none a.b". Takes {values,
+prefix, known}, where known is files/known-keys.yaml, a map from each key path to its effect. Schema validation could
+only reject such keys, not warn about them.
 */}}
 {{- define "metallb.strayKeys" -}}
 {{- range $key, $value := .values }}
@@ -14,7 +15,10 @@ prefix, known}; "known" is files/known-keys.yaml: path to group, used or none. H
 {{- end }}
 {{- end -}}
 
-{{/* Those of one sort with commas between; empty when there are none. Takes {root, sort}. */}}
+{{/*
+Returns the comma-separated keys of one category, or an empty string. Takes {root, sort}, where sort is "unknown" or
+"none".
+*/}}
 {{- define "metallb.strays" -}}
 {{- $known := .root.Files.Get "files/known-keys.yaml" | fromYaml -}}
 {{- $lines := include "metallb.strayKeys" (dict "values" .root.Values "prefix" "" "known" $known) | trim | splitList "\n" -}}

@@ -1,4 +1,4 @@
-{{/* What is on: each gives a text that is empty for "no". */}}
+{{/* Feature switches. Each returns "yes" if the feature is enabled and an empty string otherwise. */}}
 
 {{- define "metallb.gossips" -}}
 {{- if and .Values.speaker.enabled .Values.speaker.memberlist.enabled }}yes{{ end -}}
@@ -9,8 +9,9 @@
 {{- end -}}
 
 {{/*
-The kind is frr-k8s's, and Helm refuses to install over an object of somebody else. One of this release stays in it, also when it came with the
-frr-k8s in MetalLB's chart. Without a cluster to look into only the values tell.
+The BGPSessionState CRD belongs to frr-k8s, and Helm cannot install over an object that has another owner. If this
+release already owns the CRD, it keeps it, even if the frr-k8s subchart of MetalLB's chart installed it. Without access
+to a cluster, only the values decide.
 */}}
 {{- define "metallb.definesSessionState" -}}
 {{- if .Values.crds.bgpSessionState -}}
@@ -27,7 +28,7 @@ frr-k8s in MetalLB's chart. Without a cluster to look into only the values tell.
 {{- if and .Values.controller.enabled (ne (.Values.controller.webhookMode | default "enabled") "disabled") }}yes{{ end -}}
 {{- end -}}
 
-{{/* Of the controller: 0 = off. */}}
+{{/* Returns the controller's status page port; 0 disables the page. */}}
 {{- define "metallb.statusPagePort" -}}
 {{- $port := .Values.controller.statusPagePort -}}
 {{- kindIs "invalid" $port | ternary 7480 $port | int -}}

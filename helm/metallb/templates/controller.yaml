@@ -16,8 +16,8 @@ spec:
   strategy:
     {{- $strategy := .Values.controller.strategy | default (dict "type" "RollingUpdate") }}
     {{- if and (le $replicas 1) (eq (toJson $strategy) `{"type":"RollingUpdate"}`) }}
-    # One after the other, as Recreate does, but applied over a Deployment of MetalLB's: a server-side apply cannot take away the
-    # rollingUpdate that the API server had filled in there, and Recreate is refused beside it.
+    # Replaces the Pod without a surge, much like Recreate. Recreate cannot be applied over MetalLB's Deployment:
+    # server-side apply cannot remove the defaulted rollingUpdate field, and the API server rejects the combination.
     type: RollingUpdate
     rollingUpdate:
       maxSurge: 0
@@ -39,7 +39,7 @@ spec:
       tolerations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      # It needs two seconds to finish its writes and give the Lease back.
+      # The controller needs two seconds to finish its writes and release the Lease.
       terminationGracePeriodSeconds: 10
       {{- with .Values.controller.securityContext }}
       securityContext:

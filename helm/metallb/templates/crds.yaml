@@ -1,4 +1,6 @@
-{{- /* Kept when the release goes, and when it once was one of MetalLB's: a deleted CRD takes all its objects with it. */ -}}
+{{- /*
+CRDs are kept on uninstall, even in a release upgraded from MetalLB, because deleting a CRD deletes all of its objects.
+*/ -}}
 {{- if .Values.crds.enabled }}
 {{- $metadata := printf "metadata:\n  annotations:\n    helm.sh/resource-policy: keep\n  labels:\n    %s\n" (include "metallb.labels" . | nindent 4 | trim) }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
@@ -12,7 +14,10 @@
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* As MetalLB has it. No apply can turn its webhook into "strategy: None": what its controller has written there stays, and is refused then. */}}
+{{- /*
+Matches MetalLB's conversion webhook. An apply cannot change it to "strategy: None": the fields that MetalLB's
+controller wrote would remain, and the API server would reject the result.
+*/}}
 {{- define "metallb.conversion" }}
 conversion:
   strategy: Webhook

@@ -1,5 +1,6 @@
 {{- /*
-Who may read metrics that are served over HTTPS: Prometheus, as it is named in the values, and an account for the PodMonitors, which need a token in a Secret beside them.
+Grants access to HTTPS metrics to the Prometheus ServiceAccount named in the values, and to a dedicated ServiceAccount
+for PodMonitors, which need a token Secret in their own namespace.
 */ -}}
 {{- $prometheus := .Values.prometheus }}
 {{- if and (include "metallb.securedMetrics" .) (include "metallb.monitored" .) }}

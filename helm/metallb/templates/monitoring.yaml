@@ -97,7 +97,7 @@ spec:
     {{- include "metallb.scrape" $pods | nindent 4 }}
     {{- if include "metallb.metricsOverHttps" $pod }}
     scheme: https
-    # A PodMonitor can name no file, neither for the token nor for certificates.
+    # A PodMonitor cannot refer to token or certificate files.
     authorization:
       credentials:
         name: {{ $fullname }}-metrics-reader
@@ -111,7 +111,7 @@ spec:
 {{- end }}
 {{- end }}
 {{- if and .Values.prometheus.rbacPrometheus (include "metallb.monitored" .) }}
-{{- $why := "is empty, and prometheus.serviceMonitor or prometheus.podMonitor is enabled: name the service account of Prometheus and its namespace, or set prometheus.rbacPrometheus to false" }}
+{{- $why := "is empty, but prometheus.serviceMonitor or prometheus.podMonitor is enabled. Set prometheus.serviceAccount and prometheus.namespace to the name and namespace of the Prometheus ServiceAccount, or set prometheus.rbacPrometheus to false" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

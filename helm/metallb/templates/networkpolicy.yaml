@@ -13,7 +13,7 @@ spec:
 ---
 {{- end }}
 {{- if .Values.controller.enabled }}
-# The speakers use their nodes' networks, where policies of this kind do not reach.
+# There is no policy for the speakers, because NetworkPolicies do not apply to Pods that use host networking.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

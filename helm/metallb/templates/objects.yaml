@@ -1,5 +1,5 @@
 {{- if include "metallb.hasObjects" . }}
-# The controller watches this and applies the objects; it keeps those that are there, and prunes what is gone from here.
+# The controller watches this ConfigMap, applies the objects in it, and deletes objects that are removed from it.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,6 +1,6 @@
 {{- /*
-The alerts of files/prometheus/rules.yaml, with what the values say about them. A rule of the usage of pools is made for each threshold, after the
-one for 75 percent in the file.
+Renders the alerts in files/prometheus/rules.yaml, customized by the values. The 75 percent pool usage rule is the
+template for each configured threshold.
 */ -}}
 {{- $own := .Values.prometheus.prometheusRule | default dict }}
 {{- if $own.enabled }}
@@ -49,7 +49,10 @@ spec:
     rules:
     {{- toYaml (concat $rules ($own.extraAlerts | default list)) | nindent 4 }}
 {{- end }}
-{{- /* Of {rule, labels, except}: the rule with other labels, if there are any, and without the pools that a pattern names. */ -}}
+{{- /*
+Takes {rule, labels, except}. Returns the rule with its labels replaced, if labels is set, and with the pools that match
+the except pattern excluded.
+*/ -}}
 {{- define "metallb.alert" -}}
 {{- $rule := .rule -}}
 {{- with .except -}}

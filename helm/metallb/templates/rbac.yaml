@@ -103,19 +103,19 @@ rules:
   resourceNames: [{{ include "metallb.secretName" . }}]
   verbs: [get]
 {{- end }}
-# To warn of another controller that was left in the namespace, and to wait for its Pods' end.
+# Used to detect a conflicting controller in the namespace and wait for its Pods to terminate.
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [list]
-# To say where a speaker is missing.
+# Used to report nodes that have no speaker.
 - apiGroups: [apps]
   resources: [daemonsets]
   verbs: [list]
-# The same, and to know where speakers are ready.
+# Used for both checks above, and to find the nodes that have a ready speaker.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch]
-# To name what MetalLB below 0.13 was configured by.
+# Used to detect a leftover ConfigMap from a MetalLB version before 0.13.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [config]
@@ -221,7 +221,7 @@ rules:
 - apiGroups: [metallb.io]
   resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
   verbs: [list, watch]
-# The passwords of BGPPeers, whose names are not known here.
+# Used to read BGPPeer passwords. The Secret names are not known at install time.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [list, watch]

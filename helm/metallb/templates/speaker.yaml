@@ -1,7 +1,10 @@
 {{- if .Values.speaker.enabled }}
 {{- $pod := dict "root" . "component" "speaker" }}
 {{- $memberlist := .Values.speaker.memberlist }}
-{{- /* Two names, so that the speakers start anew when the one takes the other's place: they read the file once. Without a file their own list would hold. */}}
+{{- /*
+Speakers read the exclusion file only at startup, so changing the setting renames the ConfigMap to restart them. The
+file is always mounted, because speakers fall back to a built-in list without it.
+*/}}
 {{- $excludes := ternary "metallb-excludel2" "metallb-excludel2-none" .Values.speaker.excludeInterfaces.enabled }}
 apiVersion: apps/v1
 kind: DaemonSet
@@ -42,7 +45,7 @@ spec:
       {{- toYaml . | nindent 6 }}
       {{- end }}
       {{- end }}
-      # It hands its addresses over before it ends.
+      # The speaker hands over its IPs before it exits.
       terminationGracePeriodSeconds: 5
       hostNetwork: true
       {{- with .Values.speaker.securityContext }}
@@ -61,7 +64,9 @@ spec:
         {{- if .Values.speaker.ignoreExcludeLB }}
         - --ignore-exclude-lb
         {{- end }}
-        {{- /* The default is the program's own, so that an image of the version before takes the flags too. */}}
+        {{- /*
+        Omit the flag at its default value, so that these arguments also work with the previous version's image.
+        */}}
         {{- $standIn := toString .Values.speaker.standIn }}
         {{- if not (has $standIn (list "2m" "" "<nil>")) }}
         - --stand-in={{ $standIn }}
@@ -106,7 +111,7 @@ spec:
               fieldPath: status.podIP
           {{- end }}
         {{- end }}
-        {{- /* Also without gossip it is to know who the other speakers are. */}}
+        {{- /* Speakers need to discover each other even when gossip is disabled. */}}
         - name: METALLB_ML_LABELS
           value: app.kubernetes.io/name={{ include "metallb.name" . }},app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component=speaker
         {{- if $memberlist.enabled }}
@@ -167,8 +172,8 @@ spec:
       - name: memberlist
         secret:
           secretName: {{ include "metallb.secretName" . }}
-          # In a new installation the speaker reads it from the API server as soon as the controller has made it: kubelet looks for what it could
-          # not mount after 1, 2, 4, ... 32 s.
+          # On a new installation, the speaker reads the key from the API server as soon as the controller creates it.
+          # This avoids the kubelet's mount retry backoff (1, 2, 4, ... 32 s).
           optional: true
       {{- end }}
       - name: metallb-excludel2
@@ -176,7 +181,7 @@ spec:
           name: {{ $excludes }}
       {{- with include "metallb.metricsVolume" $pod | trim }}{{ . | nindent 6 }}{{ end }}
 ---
-# Interfaces that carry no segment of the cluster's outside: those of containers, tunnels and other virtual things. Regular expressions.
+# Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
 apiVersion: v1
 kind: ConfigMap
 metadata:

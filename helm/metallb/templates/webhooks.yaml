@@ -1,5 +1,5 @@
 {{- if include "metallb.webhooks" . }}
-# What the controller writes at run time (clientConfig.caBundle) is not here.
+# The controller sets clientConfig.caBundle at run time.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -11,10 +11,11 @@ webhooks:
 - name: {{ $hook.title | default $hook.name }}validationwebhook.metallb.io
   {{- include "metallb.webhook" (merge (dict "root" $) $hook) | trim | nindent 2 }}
 {{- end }}
-# Only warns of the Services that will move. Never in the way: an uninstallation deletes the controller before the pools.
+# Only warns about Services whose IPs will change. It never blocks a deletion, because an uninstall removes the
+# controller before the pools.
 - name: ipaddresspooldeletionwebhook.metallb.io
   {{- include "metallb.webhook" (dict "root" . "name" "ipaddresspool" "resource" "ipaddresspools" "version" "v1beta1" "operations" "[DELETE]" "policy" "Ignore" "timeout" 5) | trim | nindent 2 }}
-# Refuses while a BGPPeer names the profile; without a controller it is not in the way either.
+# Rejects the deletion of a BFDProfile that a BGPPeer refers to. Deletion is allowed if the controller is unavailable.
 - name: bfdprofiledeletionwebhook.metallb.io
   {{- include "metallb.webhook" (dict "root" . "name" "bfdprofile" "resource" "bfdprofiles" "version" "v1beta1" "operations" "[DELETE]" "policy" "Ignore" "timeout" 5) | trim | nindent 2 }}
 ---
@@ -28,7 +29,7 @@ metadata:
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
-  # A controller that is not ready yet because it still applies the pools of the values has them checked by its own webhook.
+  # The controller applies the pools from the values before it is ready, and its own webhook must validate them.
   publishNotReadyAddresses: true
   selector:
     {{- include "metallb.selectorLabels" . | nindent 4 }}
@@ -39,7 +40,7 @@ spec:
     targetPort: webhook-server
     protocol: TCP
 ---
-# Of the webhook's keys, which the controller writes into it; the release only owns it, as MetalLB's does.
+# The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -49,8 +50,11 @@ metadata:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: controller
 {{- end }}
-{{- /* Objects are checked in every namespace: one outside of the controller's is refused, with the right one named.
-The names are those in MetalLB's manifests: a webhook of another name would be left beside these when they are applied over it. */}}
+{{- /*
+The webhooks cover all namespaces, so an object outside the controller's namespace is rejected with a message that names
+the correct one. The webhook names match MetalLB's manifests; otherwise, applying these over MetalLB's would leave its
+webhooks in place.
+*/}}
 {{- define "metallb.webhookTable" }}
 - {name: ipaddresspool, resource: ipaddresspools, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}
 - {name: l2advertisement, resource: l2advertisements, version: v1beta1, policy: {{ .Values.crds.validationFailurePolicy }}, timeout: 10}

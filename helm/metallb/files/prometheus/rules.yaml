@@ -1,5 +1,5 @@
-# The alerts, as promtool and Prometheus read them; the PrometheusRule of the chart is made from this file and from the values below
-# prometheus.prometheusRule. Their names down to MetalLBBGPSessionDown are MetalLB's.
+# Alerting rules in the format that Prometheus and promtool read. The chart builds its PrometheusRule from this file and
+# the prometheus.prometheusRule values. The alerts up to MetalLBBGPSessionDown have the same names as MetalLB's.
 groups:
 - name: metallb.rules
   rules:
@@ -9,8 +9,8 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The latest pools or advertisements are invalid
-      message: '{{ $labels.pod }} has refused the latest configuration for more than a minute and keeps using the last valid one. What is wrong: kubectl get configurationstates -A'
+      summary: The latest configuration is invalid
+      message: '{{ $labels.pod }} has been using its last valid configuration for more than a minute because it rejected the latest one. To see the error, run: kubectl get configurationstates -A'
   - alert: MetalLBConfigNotLoaded
     expr: metallb_k8s_client_config_loaded_bool == 0
     for: 1m
@@ -18,15 +18,15 @@ groups:
       severity: warning
     annotations:
       summary: No configuration has been loaded
-      message: '{{ $labels.pod }} has not loaded any configuration for more than a minute. Its log and kubectl get configurationstates -A say why.'
+      message: '{{ $labels.pod }} has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.'
   - alert: MetalLBAddressPoolExhausted
     expr: metallb_allocator_addresses_in_use_total{pool!~""} >= metallb_allocator_addresses_total > 0
     for: 1m
     labels:
       severity: critical
     annotations:
-      summary: 'Pool {{ $labels.pool }} has no address left'
-      message: 'All addresses of the pool {{ $labels.pool }} are in use: the next Service that needs one stays pending. Add addresses to the pool, or free some.'
+      summary: 'Pool {{ $labels.pool }} is exhausted'
+      message: 'All addresses in pool {{ $labels.pool }} are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - alert: MetalLBAddressPoolUsage75Percent
     expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 75
     for: 1m
@@ -34,7 +34,7 @@ groups:
       severity: warning
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 75% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses of the pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBAddressPoolUsage85Percent
     expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 85
     for: 1m
@@ -42,7 +42,7 @@ groups:
       severity: warning
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 85% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses of the pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBAddressPoolUsage95Percent
     expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 95
     for: 1m
@@ -50,7 +50,7 @@ groups:
       severity: critical
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 95% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses of the pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBBGPSessionDown
     expr: metallb_bgp_session_up == 0
     for: 1m
@@ -58,34 +58,34 @@ groups:
       severity: critical
     annotations:
       summary: 'A BGP session to {{ $labels.peer }} is down'
-      message: '{{ $labels.pod }} has had no BGP session to {{ $labels.peer }} for more than a minute. Why, and what to change: kubectl get bgpsessionstates -A'
+      message: '{{ $labels.pod }} has had no BGP session to {{ $labels.peer }} for more than a minute. To see the cause and a suggested fix, run: kubectl get bgpsessionstates -A'
   - alert: MetalLBServicesPending
     expr: metallb_controller_services_pending{reason!="secondFamilyMissing"} > 0
     for: 10m
     labels:
       severity: warning
     annotations:
-      summary: Services are waiting for an address
-      message: '{{ $value }} Services have waited for an address for more than ten minutes, reason: {{ $labels.reason }}. The controller lists them in its log (event "pending"); kubectl describe service says what would help.'
+      summary: Services are waiting for an external IP
+      message: '{{ $value }} Services have been waiting for an external IP for more than 10 minutes (reason: {{ $labels.reason }}). The controller lists them in its log (event "pending"). Run kubectl describe service on one of them for a suggested fix.'
   - alert: MetalLBAddressConflict
     expr: max_over_time(metallb_speaker_address_conflict[5m]) == 1
     labels:
       severity: critical
     annotations:
-      summary: 'Another machine claims {{ $labels.ip }}'
-      message: 'A machine that is not a speaker claims {{ $labels.ip }}, which {{ $labels.pod }} should announce: clients may reach that machine instead. The event AddressConflict of the Service has its MAC address.'
+      summary: 'Another host claims {{ $labels.ip }}'
+      message: 'A host that is not a speaker claims {{ $labels.ip }}, which {{ $labels.pod }} should announce. Clients may reach that host instead of the Service. The AddressConflict Event on the Service contains the MAC address of that host.'
   - alert: MetalLBSplitBrainAvoided
     expr: increase(metallb_layer2_split_brains_avoided[10m]) > 0
     labels:
       severity: warning
     annotations:
-      summary: Speakers reach each other by ARP or NDP, but not by gossip
-      message: '{{ $labels.pod }} did not take over because a node that gossip considers dead still answered. Check what blocks TCP and UDP port 7946 between the nodes.'
+      summary: Speakers can reach each other over ARP or NDP, but gossip is failing
+      message: '{{ $labels.pod }} did not take over an IP because a node that gossip declared dead still replies to ARP or NDP. Check that the gossip port (7946 by default) is open for TCP and UDP between the nodes.'
   - alert: MetalLBNoSpeaker
     expr: absent(metallb_build_info{component="speaker"})
     for: 5m
     labels:
       severity: critical
     annotations:
-      summary: No speaker is scraped
-      message: 'No speaker has been scraped for more than five minutes. If none runs, nothing is announced: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'
+      summary: Prometheus is not scraping any speaker
+      message: 'No speaker has been scraped for more than 5 minutes. If no speaker is running, no IP is announced. To check, run: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'

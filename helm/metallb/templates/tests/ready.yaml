@@ -1,6 +1,7 @@
 {{- if and .Values.controller.enabled .Values.speaker.enabled }}
 {{- $pod := dict "root" . "component" "controller" }}
-# helm test: asks every Pod whether it is ready and for its metrics. With the speaker's account, which may list Pods.
+# Run by helm test. Checks the readiness and metrics of every Pod. Uses the speaker's ServiceAccount, which can list
+# Pods.
 apiVersion: v1
 kind: Pod
 metadata:

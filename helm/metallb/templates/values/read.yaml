@@ -1,3 +1,6 @@
-{{- /* Gives nothing: it makes the values whole for all other templates. Helm renders the deepest folders first, from z to a. */ -}}
+{{- /*
+Produces no output. Normalizes and validates the values before the other templates run: Helm renders the deepest
+directories first, in reverse alphabetical order.
+*/ -}}
 {{- include "metallb.defaults" . -}}
 {{- include "metallb.refusals" . -}}

@@ -18,8 +18,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, pod: controller-1}
       exp_annotations:
-        summary: The latest pools or advertisements are invalid
-        message: 'controller-1 has refused the latest configuration for more than a minute and keeps using the last valid one. What is wrong: kubectl get configurationstates -A'
+        summary: The latest configuration is invalid
+        message: 'controller-1 has been using its last valid configuration for more than a minute because it rejected the latest one. To see the error, run: kubectl get configurationstates -A'
   - {eval_time: 150s, alertname: MetalLBStaleConfig, exp_alerts: []}
   - {eval_time: 2m, alertname: MetalLBConfigNotLoaded, exp_alerts: []}
 
@@ -38,7 +38,7 @@ tests:
     - exp_labels: {severity: warning, pod: speaker-1}
       exp_annotations:
         summary: No configuration has been loaded
-        message: speaker-1 has not loaded any configuration for more than a minute. Its log and kubectl get configurationstates -A say why.
+        message: speaker-1 has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.
 
 - name: pools fill up, one of them wholly; one has no addresses at all, one has thousands
   interval: 30s
@@ -63,7 +63,7 @@ tests:
     - exp_labels: {severity: warning, pool: green}
       exp_annotations:
         summary: Pool green is more than 75% full
-        message: 100% of the addresses of the pool green are in use.
+        message: 100% of the addresses in pool green are in use.
   - {eval_time: 90s, alertname: MetalLBAddressPoolUsage85Percent, exp_alerts: []}
   - eval_time: 2m
     alertname: MetalLBAddressPoolUsage85Percent
@@ -71,7 +71,7 @@ tests:
     - exp_labels: {severity: warning, pool: green}
       exp_annotations:
         summary: Pool green is more than 85% full
-        message: 100% of the addresses of the pool green are in use.
+        message: 100% of the addresses in pool green are in use.
   - {eval_time: 2m, alertname: MetalLBAddressPoolUsage95Percent, exp_alerts: []}
   - eval_time: 150s
     alertname: MetalLBAddressPoolUsage95Percent
@@ -79,15 +79,15 @@ tests:
     - exp_labels: {severity: critical, pool: green}
       exp_annotations:
         summary: Pool green is more than 95% full
-        message: 100% of the addresses of the pool green are in use.
+        message: 100% of the addresses in pool green are in use.
   - {eval_time: 2m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
   - eval_time: 150s
     alertname: MetalLBAddressPoolExhausted
     exp_alerts:
     - exp_labels: {severity: critical, pool: green}
       exp_annotations:
-        summary: Pool green has no address left
-        message: 'All addresses of the pool green are in use: the next Service that needs one stays pending. Add addresses to the pool, or free some.'
+        summary: Pool green is exhausted
+        message: 'All addresses in pool green are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - {eval_time: 4m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
 
 - name: Services wait; a second family that is missing is no reason to wake anybody
@@ -106,8 +106,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, reason: exhausted}
       exp_annotations:
-        summary: Services are waiting for an address
-        message: '3 Services have waited for an address for more than ten minutes, reason: exhausted. The controller lists them in its log (event "pending"); kubectl describe service says what would help.'
+        summary: Services are waiting for an external IP
+        message: '3 Services have been waiting for an external IP for more than 10 minutes (reason: exhausted). The controller lists them in its log (event "pending"). Run kubectl describe service on one of them for a suggested fix.'
 
 - name: another machine claims an address for a moment
   interval: 30s
@@ -121,8 +121,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, ip: 198.51.100.7, pod: speaker-1}
       exp_annotations:
-        summary: Another machine claims 198.51.100.7
-        message: 'A machine that is not a speaker claims 198.51.100.7, which speaker-1 should announce: clients may reach that machine instead. The event AddressConflict of the Service has its MAC address.'
+        summary: Another host claims 198.51.100.7
+        message: 'A host that is not a speaker claims 198.51.100.7, which speaker-1 should announce. Clients may reach that host instead of the Service. The AddressConflict Event on the Service contains the MAC address of that host.'
   - {eval_time: 8m, alertname: MetalLBAddressConflict, exp_alerts: []}
 
 - name: a node stands by because the dead one answers; another is started anew
@@ -139,8 +139,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, pod: speaker-1}
       exp_annotations:
-        summary: Speakers reach each other by ARP or NDP, but not by gossip
-        message: speaker-1 did not take over because a node that gossip considers dead still answered. Check what blocks TCP and UDP port 7946 between the nodes.
+        summary: Speakers can reach each other over ARP or NDP, but gossip is failing
+        message: speaker-1 did not take over an IP because a node that gossip declared dead still replies to ARP or NDP. Check that the gossip port (7946 by default) is open for TCP and UDP between the nodes.
   - {eval_time: 20m, alertname: MetalLBSplitBrainAvoided, exp_alerts: []}
 
 - name: the last speaker is gone; a controller alone is not enough
@@ -158,8 +158,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, component: speaker}
       exp_annotations:
-        summary: No speaker is scraped
-        message: 'No speaker has been scraped for more than five minutes. If none runs, nothing is announced: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'
+        summary: Prometheus is not scraping any speaker
+        message: 'No speaker has been scraped for more than 5 minutes. If no speaker is running, no IP is announced. To check, run: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'
 
 - name: a BGP session stays down; one that comes back at once is no alert
   interval: 30s
@@ -176,5 +176,5 @@ tests:
     - exp_labels: {severity: critical, pod: speaker-1, peer: "192.0.2.1:179"}
       exp_annotations:
         summary: A BGP session to 192.0.2.1:179 is down
-        message: 'speaker-1 has had no BGP session to 192.0.2.1:179 for more than a minute. Why, and what to change: kubectl get bgpsessionstates -A'
+        message: 'speaker-1 has had no BGP session to 192.0.2.1:179 for more than a minute. To see the cause and a suggested fix, run: kubectl get bgpsessionstates -A'
   - {eval_time: 4m, alertname: MetalLBBGPSessionDown, exp_alerts: []}

@@ -16,17 +16,32 @@ final class ValuesTable {
 
     String markdown() {
         StringBuilder text = new StringBuilder("""
-                # Chart metallb
+                # metallb Helm chart
 
-                `helm install metallb helm/metallb -n metallb-system --create-namespace`
+                This chart installs the metallb-java controller, speaker and CRDs. The image is not published in a
+                public registry, so build and push it first. Then run this command from the repository root:
 
-                Written by `make chart` from `values.schema.json` and `values.yaml`; edit those.
+                ```sh
+                helm install metallb helm/metallb -n metallb-system --create-namespace \\
+                  --set image.repository=registry.example/you/metallb-java
+                ```
 
-                Every key of MetalLB's charts 0.13 to 0.16 is accepted, and a copy of their whole `values.yaml` works as it is. A key without a value, such as one
-                with everything below it commented out, has its default. A value of the wrong type is refused, and the message says where. An unknown key has no effect, and the notes
-                after the installation list it, as they do keys that are accepted without effect.
+                For the full procedure, see `docs/installation/install.md` in the repository.
 
-                | key | type | default | meaning |
+                ## Compatibility and validation
+
+                - The chart accepts every key of MetalLB's charts 0.13 to 0.16. A complete copy of their `values.yaml`
+                  works unchanged.
+                - A key with no value, such as a section whose contents are commented out, uses its default.
+                - A value of the wrong type is rejected, and the error shows its path.
+                - Unknown keys have no effect. The notes that Helm prints after an installation list them, together
+                  with any [ignored values](#ignored-values) for FRR or BGP that you set.
+
+                ## Values
+
+                `make chart` generates this page. To change the tables, edit `values.schema.json` and `values.yaml`.
+
+                | Key | Type | Default | Description |
                 |---|---|---|---|
                 """);
         schema.keys().forEach((path, key) -> {
@@ -39,9 +54,11 @@ final class ValuesTable {
         });
         text.append("""
 
-                ## Accepted without effect
+                ## Ignored values
 
-                | key | why |
+                The chart accepts these keys for compatibility with existing values files.
+
+                | Key | Reason |
                 |---|---|
                 """);
         schema.keys().forEach((path, key) -> {

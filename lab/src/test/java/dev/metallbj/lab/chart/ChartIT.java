@@ -373,7 +373,7 @@ class ChartIT {
             prometheus: {metricsPort: 123456}                              | at '/prometheus/metricsPort'
             controller: {logLevel: loud}                                   | at '/controller/logLevel'
             configInline: {address-pools: []}                              | It has no address-pools to convert
-            configInline: "a: b: c"                                        | It cannot be converted, because it is not YAML
+            configInline: "a: b: c"                                        | It cannot be converted because it is not valid YAML
             existingConfigMap: old                                         | kubectl get configmap old -n metallb-system
             speaker: {livenessProbe: {port: 18000}, readinessProbe: {port: 18001}} | speaker.livenessProbe.port is 18000, speaker.readinessProbe.port is 18001
             prometheus: {serviceMonitor: {enabled: true}}                  | prometheus.serviceAccount is empty

@@ -169,9 +169,9 @@ class InstallIT {
                 Charts.CHART, "{frrk8s: {enabled: true}, contoller: {}, speaker: {frr: {enabled: false}}}");
         assertTrue(
                 notes.contains(
-                        "Values without effect (BGP is built in and needs none of those for FRR): frrk8s, speaker.frr"),
+                        "These values are ignored (BGP is built in, so FRR settings are not needed): frrk8s, speaker.frr"),
                 notes);
-        assertTrue(notes.contains("WARNING: unknown values, which have no effect: contoller"), notes);
+        assertTrue(notes.contains("WARNING: these values are unknown and have no effect: contoller"), notes);
         try (Controller controller = cluster.runController()) {
             assertTrue(controller.leads());
             Map<String, String> before = versions();

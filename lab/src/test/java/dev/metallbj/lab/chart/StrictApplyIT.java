@@ -154,14 +154,16 @@ class StrictApplyIT {
                 .replace("\"repository\":\"quay.io/metallb/speaker\",\"tag\":null", "\"tag\":\"v0.15.3\""));
         assertTrue(
                 old.contains(
-                        "controller.image.repository quay.io/metallb/controller is MetalLB's own, as in the defaults of its chart."
-                                + " This program's image is used instead: localhost/metallb-java:0.1.0"),
+                        "controller.image.repository quay.io/metallb/controller refers to MetalLB's default image and is ignored."
+                                + " The metallb-java image is used instead: localhost/metallb-java:0.1.0"),
                 old);
-        assertTrue(old.contains("speaker.image.tag v0.15.3 is MetalLB's own"), old);
+        assertTrue(old.contains("speaker.image.tag v0.15.3 refers to MetalLB's default image"), old);
         assertFalse(old.contains("WARNING"), old);
         assertTrue(notes(MetalLbDefaults.file("0.16.1")).contains("Metrics are served over HTTPS"));
         String part = notes("prometheus: {metricsPort: 9120}");
-        assertTrue(part.contains("Metrics are plain HTTP on port 9120, where MetalLB 0.16 serves HTTPS."), part);
+        assertTrue(
+                part.contains("Metrics are served over plain HTTP on port 9120, where MetalLB 0.16 serves HTTPS."),
+                part);
     }
 
     private static String notes(String values) {

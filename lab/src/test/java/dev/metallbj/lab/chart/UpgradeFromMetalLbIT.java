@@ -171,7 +171,7 @@ class UpgradeFromMetalLbIT {
         assertFalse(
                 cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(definition));
         for (String words :
-                List.of("NOTES:\nBGP objects take effect", "bgpextras is ignored", "from the value bgpPeers")) {
+                List.of("NOTES:\nBGP is enabled", "bgpextras is ignored", "the value bgpPeers is ignored")) {
             assertTrue(notes.contains(words), notes);
         }
     }

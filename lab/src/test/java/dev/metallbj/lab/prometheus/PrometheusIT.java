@@ -284,7 +284,7 @@ class PrometheusIT {
         Await.until(PATIENCE, () -> withoutAnswer(queries).isEmpty());
         assertEquals(List.of(), withoutAnswer(queries), "panels without series");
         queries.forEach((panel, query) -> {
-            if (panel.startsWith("Nobody answers") || panel.startsWith("BGP sessions down")) {
+            if (panel.startsWith("Unannounced IPs") || panel.startsWith("BGP sessions down")) {
                 assertTrue(
                         Await.until(
                                 PATIENCE,
