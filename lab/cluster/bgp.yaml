@@ -1,4 +1,4 @@
-# For FRR with lab/routers/frr.conf, as client 10 of the address plan.
+# Peers with an FRR router that uses lab/routers/frr.conf at 198.51.100.111 (client 10 in the lab's address plan).
 apiVersion: metallb.io/v1beta1
 kind: BFDProfile
 metadata: {name: patient}

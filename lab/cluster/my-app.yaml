@@ -1,4 +1,4 @@
-# A user's program: it answers the name of its node.
+# An example application that responds with the name of its node.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

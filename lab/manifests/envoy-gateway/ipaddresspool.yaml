@@ -1,4 +1,4 @@
-# One floating address, given only to a Service that asks for it.
+# A single floating IP, assigned only to a Service that requests it.
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
 metadata:

@@ -1,4 +1,4 @@
-# Belongs to another load-balancer controller: no class, and a status that is not ours.
+# This Service has no loadBalancerClass, so another load balancer controller manages it and writes its status.
 apiVersion: v1
 kind: Service
 metadata:

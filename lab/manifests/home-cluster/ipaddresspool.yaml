@@ -1,4 +1,4 @@
-# Applied with -n metallb. 255 addresses; the blanks around the dash are allowed.
+# Apply with -n metallb. The range has 255 addresses. Spaces around the dash are allowed.
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
 metadata:

@@ -8,6 +8,6 @@ spec:
     - primary
   nodeSelectors:
     - matchLabels:
-        kubernetes.io/hostname: "*" # every node: the label exists
+        kubernetes.io/hostname: "*" # "*" matches every node that has this label
   interfaces:
     - eth0

@@ -1,4 +1,4 @@
-# No spec: every pool, from any node, on any interface.
+# Without a spec, IPs from every pool can be announced from any node, on any interface.
 apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
 metadata:

@@ -1,4 +1,4 @@
-# The chart makes the pool as well.
+# These values define both the pool and the advertisement.
 ipAddressPools:
 - name: primary
   addresses:

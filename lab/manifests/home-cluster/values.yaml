@@ -1,4 +1,4 @@
-# Moved from BGP to layer 2: the wrapper and the empty lists stayed.
+# Values from a cluster that switched from BGP to layer 2. The spec key and the empty BGP lists are still accepted.
 spec:
   bgpPeers: []
   bgpAdvertisements: []

@@ -1,4 +1,4 @@
-# Both programs within a tenth of a core, and the speaker on the control plane's nodes too.
+# Limits the controller and the speaker to 100m CPU each, and also runs the speaker on control plane nodes.
 speaker:
   resources:
     requests: {cpu: 100m, memory: 100Mi}

@@ -1,4 +1,4 @@
-# The annotation is a request here: the Service has no address yet.
+# The Service has no IP yet, so the annotation acts as a request for that pool.
 apiVersion: v1
 kind: Service
 metadata:
