@@ -25,7 +25,7 @@ final class ActFour implements Act {
 
     @Override
     public String title() {
-        return "ACT 4  The wire as judge: no two nodes answer, and foreign hosts are noticed";
+        return "ACT 4  Split-brain protection and IP conflict detection";
     }
 
     @Override
@@ -44,8 +44,8 @@ final class ActFour implements Act {
 
     private void cutGossip(Stage stage, User user) {
         Node home = user.home();
-        story.step("A firewall rule cuts off the gossip of " + home.name() + "; the segment stays whole", () -> {
-            story.say("nft: udp and tcp port " + GossipSetup.PORT + " dropped between " + home.name()
+        story.step("Block gossip to and from " + home.name() + " with a firewall rule", () -> {
+            story.say("nft: dropping UDP and TCP port " + GossipSetup.PORT + " between " + home.name()
                     + " and the other nodes");
             long begin = System.nanoTime();
             stage.lab().segment().blockBetweenNodes(home.host(), GossipSetup.PORT);
@@ -54,45 +54,40 @@ final class ActFour implements Act {
             User.Seen seen = user.since(begin);
             AnswerReport questions = seen.questions();
             Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
-            Check.equal("who answers ARP", Set.of(mac(home)), questions.answerers());
-            return "the others believe that " + home.name() + " is dead, but it answers: of " + questions.sent()
-                    + " ARP requests none was answered by two, of "
-                    + seen.datagrams().sent() + " datagrams none lost";
+            Check.equal("the set of MACs that reply to ARP", Set.of(mac(home)), questions.answerers());
+            return "gossip declared " + home.name() + " dead, but it still replies and keeps the IP; "
+                    + questions.sent() + " ARP requests, no duplicate replies; "
+                    + seen.datagrams().sent() + " datagrams, none lost";
         });
     }
 
     private void pullCableToo(Stage stage, User user) {
         Node home = user.home();
         Segment segment = stage.lab().segment();
-        story.step("Now " + home.name() + " loses its cable as well", () -> {
+        story.step("Also unplug " + home.name() + " from the network", () -> {
             home.host().unplug();
             Node other = user.awaitAnswersFromOther(stage, home);
             segment.heal();
             home.host().plugIn();
             stage.showHome(user.namespace(), user.target().name(), home);
             user.bringHome(stage);
-            return "it fell silent, and " + other.name() + " took over; plugged in again and gossiping, " + home.name()
-                    + " has the address back when told to";
+            return other.name() + " took over; after reconnecting, " + home.name() + " got the IP back on request";
         });
     }
 
     private void claim(Stage stage, User user) {
-        story.step(
-                "Another machine on the segment says that it has "
-                        + user.target().ip(),
-                () -> {
-                    Client stranger = stage.lab().addClient("stranger", 1);
-                    story.say("a gratuitous ARP reply from " + stranger.mac());
-                    stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
-                            stranger.mac(), IpAddress.parse(user.target().ip()), mac(user.home())));
-                    String note = stage.showEvent(
-                                    user.namespace(), user.target().name(), "AddressConflict")
-                            .getNote();
-                    Check.that(note.contains(stranger.mac().toString()), "the event names " + stranger.mac(), note);
-                    user.awaitAnswersFrom(user.home());
-                    return user.target().ip() + " is still " + user.home().name()
-                            + "'s, and the user knows the MAC of the other";
-                });
+        story.step("Another host on the segment claims " + user.target().ip(), () -> {
+            Client stranger = stage.lab().addClient("stranger", 1);
+            story.say("sending a gratuitous ARP reply from " + stranger.mac());
+            stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
+                    stranger.mac(), IpAddress.parse(user.target().ip()), mac(user.home())));
+            String note = stage.showEvent(user.namespace(), user.target().name(), "AddressConflict")
+                    .getNote();
+            Check.that(note.contains(stranger.mac().toString()), "an Event that contains " + stranger.mac(), note);
+            user.awaitAnswersFrom(user.home());
+            return user.target().ip() + " stays on " + user.home().name()
+                    + ", and the Event reports the other host's MAC";
+        });
     }
 
     private static MacAddress mac(Node node) {

@@ -31,7 +31,7 @@ final class ActOne implements Act {
 
     @Override
     public String title() {
-        return "ACT 1  A home cluster: operator in namespace " + OPERATOR + ", every LoadBalancer Service is ours";
+        return "ACT 1  A home cluster: installed in namespace " + OPERATOR + ", handling all LoadBalancer Services";
     }
 
     @Override
@@ -58,7 +58,7 @@ final class ActOne implements Act {
     }
 
     private void start(Stage stage) {
-        story.step("Controller and speakers start, as processes; then the user applies home-cluster", () -> {
+        story.step("Start the controller and speakers as processes, and apply the home-cluster manifests", () -> {
             stage.startPrograms();
             stage.awaitReady();
             stage.apply("home-cluster/ipaddresspool.yaml", OPERATOR);
@@ -67,13 +67,13 @@ final class ActOne implements Act {
             Lab lab = stage.lab();
             stage.setEndpoints(USERS, WEB, lab.node("node-a"), lab.node("node-b"));
             stage.setEndpoints(USERS, DATABASE, lab.node("node-c"));
-            return "all four ready on port " + Program.HEALTH_PORT;
+            return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
 
     private List<Visit.Target> checkAddresses(Stage stage) {
         return story.step(
-                "Both Services get an address from the pool",
+                "Both Services get an IP from the pool",
                 () -> List.of(web(stage), stage.awaitAddress(USERS, DATABASE)),
                 services -> services.stream()
                         .map(service -> service.name() + " has " + service.ip())
@@ -82,13 +82,13 @@ final class ActOne implements Act {
 
     private List<Visit> checkReachable(Stage stage, List<Visit.Target> services) {
         return story.step(
-                "The client asks by ARP who has each address, and connects to it",
+                "The client resolves each IP with ARP and connects to it",
                 () -> {
                     List<Visit> visits = stage.visit(services);
                     visits.forEach(visit -> expectLogged(stage, visit));
                     return visits;
                 },
-                visits -> "one ARP answer each, and that node answers TCP; neighbour table and speaker logs agree");
+                visits -> "one node per IP replies to ARP and serves TCP; the neighbor table and logs agree");
     }
 
     /** The speaker that answers says so, in the words that users search for, and no other does. */
@@ -96,7 +96,7 @@ final class ActOne implements Act {
         String ip = visit.target().ip();
         Check.await(
                 LOG_LIMIT,
-                "a line serviceAnnounced for " + ip + " in the log of " + visit.node() + " alone",
+                "a serviceAnnounced log entry for " + ip + " only on " + visit.node(),
                 () -> stage.lab().nodes().stream()
                         .filter(node -> hasLogged(stage.speaker(node), ip))
                         .toList(),
@@ -110,7 +110,7 @@ final class ActOne implements Act {
     }
 
     private void checkMetrics(Stage stage, Visit web) {
-        story.step("Prometheus scrapes port " + Program.METRICS_PORT, () -> {
+        story.step("Scrape the Prometheus metrics on port " + Program.METRICS_PORT, () -> {
             Metrics controller = stage.showMetrics(
                     stage.controller(),
                     List.of("metallb_allocator_addresses_total", "metallb_allocator_addresses_in_use_total"),
@@ -124,8 +124,8 @@ final class ActOne implements Act {
             expect(controller, "metallb_allocator_addresses_in_use_total" + pool, 2);
             String ip = "{ip=\"" + web.target().ip() + "\"}";
             double answers = speaker.value("metallb_layer2_responses_sent" + ip).orElse(0);
-            Check.that(answers >= 1, "at least one ARP answer counted for " + ip, answers);
-            return "255 addresses in the pool, 2 in use; " + web.node().name() + " counts its ARP packets";
+            Check.that(answers >= 1, "at least one ARP reply counted for " + ip, answers);
+            return "255 addresses in the pool, 2 in use; " + web.node().name() + " counts its ARP replies";
         });
     }
 
@@ -134,19 +134,19 @@ final class ActOne implements Act {
     }
 
     private void checkFullAdvertisement(Stage stage, List<Visit.Target> services) {
-        story.step("The user applies the full advertisement in place of the minimal one", () -> {
+        story.step("Replace the minimal L2Advertisement with one that selects nodes and interfaces", () -> {
             List<Double> before = updates(stage);
             stage.apply("home-cluster/l2advertisement-full.yaml", OPERATOR);
             Check.await(
                     CONFIGURATION_LIMIT,
-                    "every speaker sees an update",
+                    "every speaker receives the update",
                     () -> updates(stage),
                     now -> allHigher(now, before));
             stage.visit(services);
             for (Node node : stage.lab().nodes()) {
                 expect(stage.speaker(node).metrics(), "metallb_k8s_client_config_stale_bool", 0);
             }
-            return "in force everywhere, and both Services are still reached";
+            return "every speaker applied it, and both Services are still reachable";
         });
     }
 

@@ -12,7 +12,7 @@ final class ActThree implements Act {
 
     @Override
     public String title() {
-        return "ACT 3  A node dies: speakers gossip, and the next one takes over";
+        return "ACT 3  Failover: gossip detects a failed node, and another node takes over";
     }
 
     @Override

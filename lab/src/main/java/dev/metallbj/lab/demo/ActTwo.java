@@ -29,7 +29,7 @@ final class ActTwo implements Act {
 
     @Override
     public String title() {
-        return "ACT 2  An Envoy gateway beside another load balancer: operator in " + OPERATOR + ", --lb-class";
+        return "ACT 2  Envoy Gateway alongside another load balancer: namespace " + OPERATOR + ", --lb-class";
     }
 
     @Override
@@ -51,7 +51,7 @@ final class ActTwo implements Act {
     /** Another controller's Service, complete with status and endpoints, exists before our programs do. */
     private String prepareOthers(Stage stage) {
         return story.step(
-                "A Service without a class, which another controller has given " + OTHER_IP,
+                "Create a Service without a class, to which another controller has assigned " + OTHER_IP,
                 () -> {
                     stage.lab().apiServer().manifests().createNamespace(USERS);
                     stage.apply("envoy-gateway/service-other-controller.yaml", USERS);
@@ -95,23 +95,23 @@ final class ActTwo implements Act {
     }
 
     private void start(Stage stage) {
-        story.step("Controller and speakers start with --lb-class=metallb; the user applies envoy-gateway", () -> {
+        story.step("Start the components with --lb-class=metallb, and apply the envoy-gateway manifests", () -> {
             stage.startPrograms("--lb-class=metallb");
             stage.awaitReady();
             stage.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR);
             stage.apply("envoy-gateway/l2advertisement.yaml", OPERATOR);
             stage.apply("envoy-gateway/service.yaml", USERS);
             stage.setEndpoints(USERS, GATEWAY, stage.lab().node("node-b"));
-            return "all four ready on port " + Program.HEALTH_PORT;
+            return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
 
     private Visit.Target checkAddress(Stage stage) {
         return story.step(
-                "The gateway gets the address that it asks for",
+                "The gateway gets the IP that it requests",
                 () -> {
                     Visit.Target gateway = stage.awaitAddress(USERS, GATEWAY);
-                    Check.equal("the address of " + GATEWAY, GATEWAY_IP, gateway.ip());
+                    Check.equal("the IP of " + GATEWAY, GATEWAY_IP, gateway.ip());
                     return gateway;
                 },
                 gateway -> gateway.name() + " has " + gateway.ip());
@@ -119,27 +119,23 @@ final class ActTwo implements Act {
 
     /** Each node has two interfaces on the segment, so that an answer on the wrong one would be a second answer. */
     private void checkAnnouncement(Stage stage, Visit.Target gateway, Wire wire) {
-        story.step(
-                "The client reaches it; it is announced on " + INTERFACE + " only, though nodes have ens4 too", () -> {
-                    Visit visit = stage.visit(List.of(gateway)).getFirst();
-                    Check.equal(
-                            "the interface that answers",
-                            INTERFACE,
-                            visit.port().interfaceName());
-                    Set<String> sources = wire.frames(GratuitousArp.about(gateway.ip())).stream()
-                            .map(Frame::source)
-                            .map(Object::toString)
-                            .collect(Collectors.toCollection(TreeSet::new));
-                    Check.equal("who sent gratuitous ARP", Set.of(visit.mac().toString()), sources);
-                    return "answers and gratuitous ARP come from " + visit.mac() + " alone";
-                });
+        story.step("The gateway is reachable and is announced only on " + INTERFACE + ", not on ens4", () -> {
+            Visit visit = stage.visit(List.of(gateway)).getFirst();
+            Check.equal("the interface that replies", INTERFACE, visit.port().interfaceName());
+            Set<String> sources = wire.frames(GratuitousArp.about(gateway.ip())).stream()
+                    .map(Frame::source)
+                    .map(Object::toString)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            Check.equal("the set of gratuitous ARP senders", Set.of(visit.mac().toString()), sources);
+            return "ARP replies and gratuitous ARP come only from " + visit.mac();
+        });
     }
 
     private void checkOthersAreUntouched(Stage stage, String before) {
-        story.step("The other controller's Service is as it was", () -> {
+        story.step("The other controller's Service is unchanged", () -> {
             stage.visitor().expectSilence(OTHER_IP);
             Check.equal("the JSON of " + OTHER, before, jsonOfOthers(stage));
-            return "byte for byte, resourceVersion " + resourceVersion(stage) + "; nobody answers ARP for " + OTHER_IP;
+            return "identical JSON, resourceVersion " + resourceVersion(stage) + "; no ARP reply for " + OTHER_IP;
         });
     }
 }

@@ -23,7 +23,7 @@ final class BgpAct implements Act {
 
     @Override
     public String title() {
-        return "BGP  A router spreads one address over all nodes";
+        return "BGP  A router balances traffic for one IP across all nodes";
     }
 
     @Override
@@ -37,52 +37,55 @@ final class BgpAct implements Act {
         BgpManifests objects = new BgpManifests(lab);
         Frr router = new Frr(lab, lab.segment().addClient("router", 10));
         RoutedClient client = new RoutedClient(lab, router, 1);
-        story.step("FRR as the router (lab/routers/frr.conf), a client behind it, and a Service", () -> {
+        story.step("Start an FRR router (lab/routers/frr.conf) and a client behind it, and create a Service", () -> {
             router.start();
             stage.startPrograms();
             objects.dns("Cluster");
             stage.awaitReady();
-            return IP + " is assigned, and the router has no route to it";
+            return IP + " is assigned, and the router has no route to it yet";
         });
-        story.step("A BGPPeer with a typing error", () -> {
+        story.step("Create a BGPPeer with a typo in peerASN", () -> {
             objects.apply(
                     "BGPPeer", router.toString(), "myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
             story.say(stage.speaker(lab.node("node-a"))
                     .awaitLog(line -> line.event().equals("sessionRefused"), PATIENCE)
                     .message());
-            return "log and event say what to change";
+            return "the speaker reports the error and a suggested fix";
         });
-        story.step("The BGPPeer is corrected, and gets BFD with 3 x 100 ms", () -> {
+        story.step("Correct the BGPPeer and enable BFD (3 x 100 ms)", () -> {
             objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
             objects.peer(router, "bfdProfile: fast");
             awaitNodes(client, 3);
             Check.await(PATIENCE, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
             story.say("on the router: ip route show " + IP);
             story.say(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
-            return "the client's flows by node: "
-                    + client.during(IP, PORT, () -> {}).flowsByNode();
+            return "client flows per node: " + client.during(IP, PORT, () -> {}).flowsByNode();
         });
-        story.step("kubectl cordon node-a: its route becomes the last choice", () -> {
+        story.step("kubectl cordon node-a: the router prefers routes through the other nodes", () -> {
             RoutedClient.Seen seen = client.during(IP, PORT, () -> {
                 lab.node("node-a").setUnschedulable(true);
                 awaitNodes(client, 2);
             });
             Check.equal("the number of lost datagrams", 0, seen.lost());
-            return "none of " + seen.sent() + " datagrams lost; flows by node: " + seen.flowsByNode();
+            return "0 of " + seen.sent() + " datagrams lost; flows per node: " + seen.flowsByNode();
         });
-        story.step("The cable of node-b is pulled", () -> {
+        story.step("Unplug node-b from the network", () -> {
             RoutedClient.Seen seen = client.during(IP, PORT, () -> {
                 lab.node("node-b").host().unplug();
                 Await.pause(Duration.ofSeconds(2));
             });
-            Check.equal("who answers", Set.of("node-c"), seen.flowsByNode().keySet());
+            Check.equal(
+                    "the set of responding nodes",
+                    Set.of("node-c"),
+                    seen.flowsByNode().keySet());
             lab.node("node-b").host().plugIn();
-            return "BFD noticed, and its flows were answered by node-c after "
+            return "BFD detected the failure, and the flows moved to node-c after "
                     + seen.outage().toMillis() + " ms";
         });
     }
 
     private static void awaitNodes(RoutedClient client, int count) {
-        Check.await(PATIENCE, count + " nodes answer", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
+        Check.await(
+                PATIENCE, count + " responding nodes", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
     }
 }

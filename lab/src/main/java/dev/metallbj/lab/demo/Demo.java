@@ -51,13 +51,13 @@ public final class Demo {
         return args.stream()
                 .filter(arg -> !arg.equals(KEEP) && !arg.equals(BGP))
                 .findFirst()
-                .map(arg -> "unknown argument \"" + arg + "\"; there are " + KEEP + " and " + BGP);
+                .map(arg -> "unknown argument \"" + arg + "\"; the options are " + KEEP + " and " + BGP);
     }
 
     /** Why the demo cannot run here. */
     static Optional<String> missing() {
         return Requirements.check()
-                .map(reason -> "it cannot run on this machine: " + reason)
+                .map(reason -> "cannot run on this machine: " + reason)
                 .or(() -> {
                     try {
                         Program.Kind.CONTROLLER.startScript();
@@ -78,13 +78,14 @@ public final class Demo {
             }
             return 0;
         } catch (StepFailed e) {
-            screen.print(Style.BAD, "The demo ends here: a step did not hold. Everything was removed.");
+            screen.print(Style.BAD, "The demo stopped because a step failed. All demo resources were removed.");
             return 1;
         }
     }
 
     private void playAllActs() {
-        story.remark("metallb-java on a real API server and a real wire, with documentation addresses only.");
+        story.remark(
+                "metallb-java demo: a real API server and a virtual Ethernet network with documentation IP ranges.");
         ActOne home = new ActOne(story);
         try (Stage stage = open(home)) {
             play(home, stage);
@@ -96,7 +97,8 @@ public final class Demo {
             play(new ActFour(story));
             story.remark("");
             screen.print(
-                    Style.GOOD, "All four acts done in " + Durations.seconds(story.elapsed()) + "; every step held.");
+                    Style.GOOD,
+                    "All four acts finished in " + Durations.seconds(story.elapsed()) + "; every step passed.");
             if (keep) {
                 new Playground(story, stage).open(home.web(stage));
             }

@@ -24,24 +24,26 @@ final class DnsServer {
     }
 
     private void start(Stage stage) {
-        story.step("Controller and speakers start; the user applies dns-server", () -> {
+        story.step("Start the controller and speakers, and apply the dns-server manifests", () -> {
             stage.startPrograms();
             stage.apply("dns-server/ipaddresspool.yaml", OPERATOR);
             stage.apply("dns-server/l2advertisement.yaml", OPERATOR);
             stage.apply("dns-server/service.yaml", USERS);
             stage.setEndpoints(USERS, DNS, stage.lab().nodes().toArray(Node[]::new));
             stage.awaitReady();
-            return "all four ready; each speaker counts " + stage.lab().nodes().size() + " members alive";
+            return "all components are ready; each speaker reports "
+                    + stage.lab().nodes().size() + " live members";
         });
     }
 
     private Visit visit(Stage stage) {
         return story.step(
-                "One of the three speakers announces " + DNS,
+                "One of the three speakers announces Service " + DNS,
                 () -> {
                     Visit.Target dns = stage.awaitAddress(USERS, DNS);
                     return stage.visitUdp(dns);
                 },
-                visit -> visit.target().ip() + " is answered by " + visit.node().name());
+                visit ->
+                        visit.target().ip() + " is announced by " + visit.node().name());
     }
 }

@@ -27,18 +27,18 @@ final class GratuitousBurst {
      */
     void check(Wire wire, Visit visit) {
         String ip = visit.target().ip();
-        story.step("The gratuitous ARP for " + ip + ", as the client's interface saw it", () -> {
+        story.step("Gratuitous ARP for " + ip + ", captured on the client's interface", () -> {
             List<GratuitousArp> frames = Check.await(
                     LIMIT,
-                    ROUNDS + " gratuitous frames for " + ip + " of each form",
+                    ROUNDS + " gratuitous ARP requests and replies for " + ip,
                     () -> frames(wire, ip),
                     seen -> count(seen, Form.REQUEST) >= ROUNDS && count(seen, Form.REPLY) >= ROUNDS);
             show(frames);
             for (GratuitousArp frame : frames) {
-                Check.equal("the sender of each", visit.mac(), frame.mac());
+                Check.equal("the sender MAC of each frame", visit.mac(), frame.mac());
             }
-            return ROUNDS + " rounds, both forms, to ff:ff:ff:ff:ff:ff, from "
-                    + visit.node().name() + " alone";
+            return ROUNDS + " rounds of requests and replies to ff:ff:ff:ff:ff:ff, all from "
+                    + visit.node().name();
         });
     }
 
@@ -55,7 +55,7 @@ final class GratuitousBurst {
 
     private void show(List<GratuitousArp> frames) {
         long first = frames.getFirst().nanoTime();
-        Table table = new Table("AFTER", "FORM", "ETHERNET SOURCE", "ARP");
+        Table table = new Table("TIME", "TYPE", "ETHERNET SOURCE", "ARP");
         for (GratuitousArp frame : frames) {
             table.row(
                     String.format(Locale.ROOT, "%.3f s", (frame.nanoTime() - first) / 1e9),

@@ -33,7 +33,7 @@ final class Histogram {
     Table table() {
         TreeMap<Long, Integer> counts = new TreeMap<>();
         durations.forEach(duration -> counts.merge(duration.toMillis() / BUCKET_MILLIS, 1, Integer::sum));
-        Table table = new Table("OUTAGE", "HOW OFTEN");
+        Table table = new Table("OUTAGE", "COUNT");
         counts.forEach((bucket, count) -> table.row(
                 bucket * BUCKET_MILLIS + " to " + (bucket + 1) * BUCKET_MILLIS + " ms",
                 "#".repeat(count) + " " + count));
@@ -44,9 +44,9 @@ final class Histogram {
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();
-        parts.add("shortest " + shortest().toMillis() + " ms");
+        parts.add("min " + shortest().toMillis() + " ms");
         parts.add("median " + median().toMillis() + " ms");
-        parts.add("longest " + longest().toMillis() + " ms");
+        parts.add("max " + longest().toMillis() + " ms");
         return String.join(", ", parts);
     }
 }

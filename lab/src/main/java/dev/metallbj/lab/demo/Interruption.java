@@ -10,7 +10,7 @@ public final class Interruption implements AutoCloseable {
         this.hook = new Thread(
                 () -> {
                     screen.print(Style.PLAIN, "");
-                    screen.print(Style.PLAIN, "stopped; everything is being removed");
+                    screen.print(Style.PLAIN, "Interrupted. Cleaning up.");
                     screen.silence();
                 },
                 "interrupted");

@@ -43,18 +43,17 @@ final class MeasuredFailover {
     /** Pulls it, and plugs it in again; does not wait until that node answers again. */
     Failover play() {
         return story.step(
-                "The cable of " + home.name() + " is pulled, while a client sends a datagram every 5 ms",
+                "Unplug " + home.name() + " while a client sends a datagram every 5 ms",
                 () -> {
-                    story.say("the port of the bridge: ip link set "
-                            + home.host().port().bridgePort() + " down");
+                    story.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     Failover failover = pull();
-                    Table table = new Table("AFTER", "WHAT");
+                    Table table = new Table("TIME", "EVENT");
                     failover.moments().forEach(moment -> table.row(moment.millis() + " ms", moment.what()));
                     story.show(table);
                     return failover;
                 },
-                failover -> ip + " is answered by " + failover.to() + ", after " + failover.outageMillis()
-                        + " ms without an answer");
+                failover ->
+                        ip + " moved to " + failover.to() + " after an outage of " + failover.outageMillis() + " ms");
     }
 
     private Failover pull() {
@@ -68,7 +67,7 @@ final class MeasuredFailover {
             Outage outage = user.since(fault - BEFORE.toNanos())
                     .datagrams()
                     .longestOutage()
-                    .orElseThrow(() -> new StepFailed("a lost datagram", "none, though the cable was pulled"));
+                    .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
             LogLine gone = stage.speaker(successor).awaitLog(line -> saysThatHomeIsGone(line, time), LIMIT);
             long decided = fault
                     + Duration.between(time, Instant.parse(gone.field("ts"))).toNanos();
@@ -91,23 +90,23 @@ final class MeasuredFailover {
         long suspected = first(
                 wire,
                 zero,
-                "gossip that suspects " + from,
+                "a gossip message that suspects " + from,
                 frame -> gossip.messages(frame).stream()
                         .anyMatch(message -> message instanceof Message.Suspect suspect
                                 && suspect.node().equals(from)));
-        long asked = first(wire, zero, "ARP that asks " + from, sentByNext.and(this::asksHome));
-        long claimed = first(wire, zero, "gratuitous ARP of " + to, sentByNext.and(GratuitousArp.about(ip)));
+        long asked = first(wire, zero, "an ARP probe to " + from, sentByNext.and(this::asksHome));
+        long claimed = first(wire, zero, "gratuitous ARP from " + to, sentByNext.and(GratuitousArp.about(ip)));
         return new Failover(
                 ip,
                 from,
                 to,
                 List.of(
-                        new Moment(0, "last answer of " + from + ", its cable is pulled"),
+                        new Moment(0, "last response before " + from + " is unplugged"),
                         moment(suspected - zero, "gossip: " + from + " is suspected"),
-                        moment(asked - zero, "ARP: " + to + " asks " + from + " for " + ip),
-                        moment(decided - zero, "gossip: " + from + " is dead, " + to + " takes over"),
-                        moment(claimed - zero, "gratuitous ARP: " + to + " has " + ip),
-                        moment(outage.duration().toNanos(), to + " answers the client")));
+                        moment(asked - zero, "ARP: " + to + " probes " + from + " for " + ip),
+                        moment(decided - zero, "gossip: " + from + " declared dead, " + to + " takes over"),
+                        moment(claimed - zero, "gratuitous ARP: " + to + " announces " + ip),
+                        moment(outage.duration().toNanos(), to + " responds to the client")));
     }
 
     private static Moment moment(long nanos, String what) {
@@ -118,7 +117,7 @@ final class MeasuredFailover {
     private static long first(Wire wire, long after, String what, Predicate<Frame> wanted) {
         Predicate<Frame> later = frame -> frame.nanoTime() - after > 0;
         return wire.await(later.and(wanted), LIMIT)
-                .orElseThrow(() -> new StepFailed(what + " on the wire", "none"))
+                .orElseThrow(() -> new StepFailed(what + " in the packet capture", "none"))
                 .nanoTime();
     }
 

@@ -30,13 +30,13 @@ final class OutOfService {
     void replaceSpeaker() {
         Node home = user.home();
         user.bringHome(stage);
-        story.step("An update replaces the speaker of " + home.name() + "; the node lives", () -> {
+        story.step("Replace the speaker on " + home.name() + ", as in a rolling update; the node stays up", () -> {
             long begin = System.nanoTime();
             story.say("kubectl -n " + DnsServer.OPERATOR + " delete pod " + home.speakerPod());
             home.endSpeakerPod(DnsServer.OPERATOR);
-            Check.equal("its exit code", 0, stage.speaker(home).stop());
+            Check.equal("the speaker's exit code", 0, stage.speaker(home).stop());
             LogLine line = Check.await(
-                            STAND_IN, "another speaker says that it answers", this::standIn, Optional::isPresent)
+                            STAND_IN, "a standIn log entry from another speaker", this::standIn, Optional::isPresent)
                     .orElseThrow();
             story.say(line.text());
             Await.pause(AFTERWARDS);
@@ -44,12 +44,12 @@ final class OutOfService {
             stage.awaitMembers();
             String seen = nothingLost(begin);
             Check.equal(
-                    "who has answered datagrams",
+                    "the list of nodes that responded to datagrams",
                     List.of(home.name()),
                     user.since(begin).datagrams().owners().stream()
                             .map(Tenure::owner)
                             .toList());
-            return user.target().ip() + " stayed on " + home.name() + ", and connections with it; " + seen;
+            return user.target().ip() + " stayed on " + home.name() + ", so connections are unaffected; " + seen;
         });
     }
 
@@ -64,7 +64,7 @@ final class OutOfService {
     /** What {@code kubectl drain} does, with a speaker that goes on, as Pods of a DaemonSet do; then the node is switched off. */
     void drain() {
         Node home = user.home();
-        story.step("A drain: " + home.name() + " is cordoned and its Pods go elsewhere", () -> {
+        story.step("Drain " + home.name() + ": the node is cordoned and its Pods move to other nodes", () -> {
             long begin = System.nanoTime();
             story.say("kubectl drain " + home.name() + " --ignore-daemonsets");
             home.setUnschedulable(true);
@@ -77,7 +77,7 @@ final class OutOfService {
             Node other = user.awaitAnswersFromOther(stage, home);
             return user.target().ip() + " moved to " + other.name() + "; " + nothingLost(begin);
         });
-        story.step(home.name() + " is switched off", () -> {
+        story.step("Power off " + home.name(), () -> {
             long begin = System.nanoTime();
             home.host().unplug();
             String seen = nothingLost(begin);
@@ -92,10 +92,10 @@ final class OutOfService {
         User.Seen seen = user.since(begin);
         Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
         Doubled doubled = seen.questions().doubled();
-        return "of " + seen.datagrams().sent() + " datagrams "
-                + seen.datagrams().lost() + " lost; of "
-                + seen.questions().sent() + " ARP requests " + seen.questions().unanswered() + " unanswered, "
-                + doubled.count() + " answered by two nodes"
+        return "datagrams: " + seen.datagrams().sent() + " sent, "
+                + seen.datagrams().lost() + " lost; ARP requests: "
+                + seen.questions().sent() + " sent, " + seen.questions().unanswered() + " without a reply, "
+                + doubled.count() + " with replies from two nodes"
                 + (doubled.count() > 1 ? ", within " + Durations.millis(doubled.duration()) : "");
     }
 }

@@ -36,14 +36,14 @@ final class PlannedMove {
         Visit before = stage.visitor().visit(service);
         Node home = before.node();
         Visit away = story.step(
-                "A planned move: " + home.name() + " gets the label that excludes it",
+                "Planned move: label " + home.name() + " to exclude it from load balancing",
                 () -> {
                     story.say("kubectl label node " + home.name() + " " + LABEL + "=true");
                     return move(before, () -> home.label(LABEL, "true"));
                 },
                 visit -> service.ip() + " moved from " + home.name() + " to "
                         + visit.node().name());
-        story.step("The label is removed, and the Service told to move back", () -> {
+        story.step("Remove the label, and move the IP back with the metallb.io/home annotation", () -> {
             story.say("kubectl label node " + home.name() + " " + LABEL + "-");
             home.unlabel(LABEL);
             stage.showHome(namespace, service.name(), home);
@@ -59,18 +59,18 @@ final class PlannedMove {
                 Traffic traffic = Traffic.start(stage.visitor(), before.target())) {
             Timeline timeline = new Timeline();
             cause.run();
-            timeline.add("the API server has it");
+            timeline.add("the API server accepted the change");
             Frame claim = awaitClaim(wire, before);
             timeline.add(
                     claim.nanoTime(),
-                    "gratuitous ARP: " + claim.source() + " has "
+                    "gratuitous ARP: " + claim.source() + " announces "
                             + before.target().ip());
             Answer first = awaitAnother(traffic, before.node());
-            timeline.add(first.nanoTime(), "first TCP connection answered by " + first.from());
+            timeline.add(first.nanoTime(), "first TCP connection served by " + first.from());
             Visit after = stage.visitor().visit(before.target());
-            Check.equal("the node of the gratuitous ARP", after.mac(), claim.source());
+            Check.equal("the source MAC of the gratuitous ARP", after.mac(), claim.source());
             story.show(timeline.table());
-            story.say("the client's neighbour entry: first " + before.mac() + ", now " + after.mac());
+            story.say("the client's neighbor entry changed from " + before.mac() + " to " + after.mac());
             expectNoneFailed(traffic);
             return after;
         }
@@ -88,7 +88,7 @@ final class PlannedMove {
     private static Answer awaitAnother(Traffic traffic, Node old) {
         return Check.await(
                         LIMIT,
-                        "an answer of another node than " + old.name(),
+                        "a response from a node other than " + old.name(),
                         () -> traffic.answers().stream()
                                 .filter(answer -> !answer.from().equals(old.name()))
                                 .findFirst(),
@@ -108,7 +108,7 @@ final class PlannedMove {
         List<Answer> failed = answers.stream()
                 .filter(answer -> !names.contains(answer.from()))
                 .toList();
-        Check.that(failed.isEmpty(), "no connection fails", failed);
-        story.say(answers.size() + " TCP connections meanwhile, one after the other: none failed");
+        Check.that(failed.isEmpty(), "no failed connections", failed);
+        story.say(answers.size() + " sequential TCP connections during the move; none failed");
     }
 }

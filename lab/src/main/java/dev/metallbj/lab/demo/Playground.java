@@ -28,34 +28,34 @@ final class Playground {
     /** Prints the commands and waits for Enter, or the end of standard input. */
     void open(Visit.Target service) {
         story.remark("");
-        story.remark("The cluster of act 1 keeps running. Copy what you like into another terminal, as root:");
+        story.remark("The cluster from act 1 is still running. Try these commands as root in another terminal:");
         kubernetes(service);
         faults(service);
         client(service);
         programs();
         try (Relay page = Relay.start(stage.lab().segment().namespace(), STATUS_PAGE)) {
-            heading("the status page shows all of that while it happens; open it in a browser on this machine");
+            heading("Watch the changes live on the status page, in a browser on this machine");
             command("http://localhost:" + page.port());
             story.remark("");
-            story.remark("Enter (or Ctrl-C) stops it and removes everything.");
+            story.remark("Press Enter or Ctrl-C to stop the cluster and clean up.");
             awaitEnter();
         } catch (IOException e) {
-            throw new UncheckedIOException("no relay to the status page", e);
+            throw new UncheckedIOException("cannot forward a port to the status page", e);
         }
     }
 
     private void kubernetes(Visit.Target service) {
         Path folder = Binaries.find().kubectl().getParent();
-        heading("the Kubernetes API");
+        heading("Inspect the cluster");
         command("export KUBECONFIG=" + stage.lab().apiServer().kubeconfig() + " PATH=" + folder + ":$PATH");
         command("kubectl get services");
         command("kubectl -n " + ActOne.OPERATOR + " get ipaddresspools,l2advertisements");
         command("kubectl describe service " + service.name());
-        heading("another Service; no Pods run here, so its endpoints are copied");
+        heading("Create another Service (no Pods run here, so copy an existing EndpointSlice)");
         command("kubectl create service loadbalancer more --tcp=8080");
         command("kubectl get endpointslice " + service.name() + "-lab -o yaml | sed '/resourceVersion:/d; /uid:/d; s/"
                 + service.name() + "/more/' | kubectl create -f -");
-        heading("a planned move, and back");
+        heading("Exclude a node from load balancing, then include it again");
         String label =
                 "kubectl label node " + stage.visitor().visit(service).node().name() + " " + PlannedMove.LABEL;
         command(label + "=true");
@@ -67,10 +67,10 @@ final class Playground {
         Node node = stage.visitor().visit(service).node();
         String cable = "ip -n " + stage.lab().segment().namespace().name() + " link set "
                 + node.host().port().bridgePort();
-        heading("a node dies: pull the cable of " + node.name() + " and plug it in, or crash its speaker for good");
+        heading("Simulate a failure: unplug " + node.name() + " for 5 seconds, or kill its speaker permanently");
         command(cable + " down; sleep 5; " + cable + " up");
         command("kill -9 " + stage.speaker(node).process().pid());
-        heading("take it out of service, and back; the address leaves before any Pod does");
+        heading("Cordon and uncordon the node; the IP moves before any Pod is evicted");
         command("kubectl cordon " + node.name());
         command("kubectl uncordon " + node.name());
     }
@@ -79,7 +79,7 @@ final class Playground {
         Lab lab = stage.lab();
         String namespace = lab.client().host().namespace().name();
         String inClient = "ip netns exec " + namespace + " ";
-        heading("the client: connect, forget and show its neighbours, watch ARP");
+        heading("On the client: connect, flush and show the neighbor table, and watch ARP traffic");
         command(inClient + connect(service));
         command("ip -n " + namespace + " neigh flush all");
         command("ip -n " + namespace + " neigh");
@@ -101,7 +101,7 @@ final class Playground {
     }
 
     private void programs() {
-        heading("logs and metrics");
+        heading("View logs and metrics");
         Path logs = stage.lab().run().folder();
         command("tail -f " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
         Node node = stage.lab().nodes().getFirst();

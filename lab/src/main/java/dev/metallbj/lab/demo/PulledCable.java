@@ -37,11 +37,10 @@ final class PulledCable {
     private Node pull() {
         Node home = user.home();
         return story.step(
-                "The cable of " + home.name() + " is pulled, and plugged in again, " + TIMES
-                        + " times; a datagram every 5 ms",
+                "Unplug and reconnect " + home.name() + " " + TIMES
+                        + " times while a client sends a datagram every 5 ms",
                 () -> {
-                    story.say("the port of the bridge: ip link set "
-                            + home.host().port().bridgePort() + " down");
+                    story.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     stage.showHome(user.namespace(), user.target().name(), home);
                     List<Duration> outages = new ArrayList<>();
                     Node successor = home;
@@ -51,7 +50,7 @@ final class PulledCable {
                     show(outages);
                     return successor;
                 },
-                successor -> successor.name() + " took over each time, and gave back when it was told to");
+                successor -> successor.name() + " took over each time and returned the IP on request");
     }
 
     private Node pullOnce(Node home, List<Duration> outages) {
@@ -64,7 +63,7 @@ final class PulledCable {
             Outage outage = user.since(fault)
                     .datagrams()
                     .longestOutage()
-                    .orElseThrow(() -> new StepFailed("a lost datagram", "none, though the cable was pulled"));
+                    .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
             Check.that(
                     outage.duration().compareTo(OUTAGE_LIMIT) < 0,
                     "an outage below " + Durations.seconds(OUTAGE_LIMIT),
@@ -79,16 +78,16 @@ final class PulledCable {
     private void show(List<Duration> outages) {
         Histogram histogram = new Histogram(outages);
         story.show(histogram.table());
-        story.say("from the last answered datagram to the next: " + histogram);
+        story.say("time between the last response and the next: " + histogram);
     }
 
     private void showLogAndEvent(Node successor) {
-        story.step("The speaker that took over says so, in its log and in an event", () -> {
+        story.step("The speaker that took over logs the failover and emits an Event", () -> {
             LogLine line = failoverLine(stage.speaker(successor));
             story.say(line.text());
             Event event = Check.await(
                             LOG_LIMIT,
-                            "an event nodeAssigned that names the failover",
+                            "a nodeAssigned Event that mentions the failover",
                             this::failoverEvent,
                             Optional::isPresent)
                     .orElseThrow();
@@ -101,7 +100,7 @@ final class PulledCable {
             story.show(table);
             story.say(event.getNote());
             return "from " + line.field("from") + " to " + line.field("to") + ", " + line.field("silentMillis")
-                    + " ms after the last sign of life";
+                    + " ms after the last contact";
         });
     }
 
@@ -109,7 +108,7 @@ final class PulledCable {
         try {
             return speaker.awaitLog(line -> line.event().equals("failover"), LOG_LIMIT);
         } catch (IllegalStateException e) {
-            throw new StepFailed("a line with the event failover", "none");
+            throw new StepFailed("a failover log entry", "none");
         }
     }
 

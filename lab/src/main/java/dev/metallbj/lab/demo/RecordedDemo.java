@@ -47,8 +47,9 @@ public final class RecordedDemo {
 
     /** Writes the pictures and ends the JVM. */
     public static void main(String[] args) throws IOException {
-        Optional<String> obstacle =
-                args.length > 0 ? Optional.of("unknown argument \"" + args[0] + "\"; there are none") : Demo.missing();
+        Optional<String> obstacle = args.length > 0
+                ? Optional.of("unknown argument \"" + args[0] + "\"; this command takes no arguments")
+                : Demo.missing();
         if (obstacle.isPresent()) {
             System.err.println("pictures: " + obstacle.get());
             System.exit(2);
@@ -59,10 +60,11 @@ public final class RecordedDemo {
     private int run() throws IOException {
         try (var _ = Interruption.silences(screen)) {
             Pictures.write(play(), ProjectFiles.root().resolve(Pictures.FOLDER));
-            screen.print(Style.GOOD, "The pictures are in " + Pictures.FOLDER);
+            screen.print(Style.GOOD, "Wrote the pictures to " + Pictures.FOLDER);
             return 0;
         } catch (StepFailed e) {
-            screen.print(Style.BAD, "The pictures stay as they are: a step did not hold. Everything was removed.");
+            screen.print(
+                    Style.BAD, "A step failed, so the pictures were not updated. All demo resources were removed.");
             return 1;
         }
     }
@@ -81,7 +83,7 @@ public final class RecordedDemo {
         LogLine announced = stage.speaker(visit.node()).log().stream()
                 .filter(line -> line.event().equals("serviceAnnounced"))
                 .findFirst()
-                .orElseThrow(() -> new StepFailed("a line serviceAnnounced in the log of " + visit.node(), "none"));
+                .orElseThrow(() -> new StepFailed("a serviceAnnounced log entry on " + visit.node(), "none"));
         List<Node> order = new ArrayList<>(List.of(visit.node(), stage.lab().node(failover.to())));
         stage.lab().nodes().stream().filter(node -> !order.contains(node)).forEach(order::add);
         return new AddressPath(

@@ -36,7 +36,7 @@ final class Stage implements AutoCloseable {
     /** Starts the cluster, as a step. */
     static Stage open(Story story, Lab.Builder builder) {
         Lab lab = story.step(
-                "A cluster: etcd, kube-apiserver, three nodes and a client on one Ethernet segment",
+                "Start etcd, kube-apiserver, three nodes and a client on one Ethernet segment",
                 () -> builder.crds(ProjectFiles.get("crds/manifests"))
                         .onProgress(story::say)
                         .start(),
@@ -83,7 +83,7 @@ final class Stage implements AutoCloseable {
         int nodes = lab.nodes().size();
         Check.await(
                 READY_LIMIT,
-                "every speaker counts " + nodes + " members alive",
+                "every speaker reports " + nodes + " live members",
                 () -> lab.nodes().stream()
                         .map(node -> speaker(node).members("alive"))
                         .toList(),
@@ -106,7 +106,7 @@ final class Stage implements AutoCloseable {
     private Program program(String name) {
         Program program = programs.get(name);
         if (program == null) {
-            throw new IllegalStateException(name + " was not started, only " + programs.keySet());
+            throw new IllegalStateException(name + " was not started; started components: " + programs.keySet());
         }
         return program;
     }
@@ -125,7 +125,7 @@ final class Stage implements AutoCloseable {
     /** Says which nodes the Pods behind a Service are on, which nobody else does here. */
     void setEndpoints(String namespace, String service, Node... nodes) {
         List<Node> all = List.of(nodes);
-        story.say("Pods of " + service + " ready on "
+        story.say("Service " + service + " has ready endpoints on "
                 + String.join(", ", all.stream().map(Node::name).toList()));
         lab.endpoints().setReady(namespace, service, all);
     }
@@ -145,7 +145,7 @@ final class Stage implements AutoCloseable {
     Visit.Target awaitAddress(String namespace, String name) {
         List<String> addresses = Check.await(
                 STATUS_LIMIT,
-                "one address in the status of " + namespace + "/" + name,
+                "one IP in the status of " + namespace + "/" + name,
                 () -> ServiceAddresses.of(service(namespace, name)),
                 list -> list.size() == 1);
         int port = service(namespace, name).getSpec().getPorts().getFirst().getPort();
@@ -160,7 +160,7 @@ final class Stage implements AutoCloseable {
     Event showEvent(String namespace, String service, String reason) {
         Event event = Check.await(
                         STATUS_LIMIT,
-                        "an event " + reason + " about " + namespace + "/" + service,
+                        "an Event with reason " + reason + " for " + namespace + "/" + service,
                         () -> event(namespace, service, reason),
                         Optional::isPresent)
                 .orElseThrow();
@@ -218,11 +218,11 @@ final class Stage implements AutoCloseable {
 
     /** Ends the programs as a kubelet does, as a step, and removes everything. */
     void end() {
-        story.step("SIGTERM to all programs: they withdraw and end by themselves", () -> {
+        story.step("Send SIGTERM to all components: they withdraw their announcements and exit", () -> {
             for (Program program : programs.values()) {
                 Check.equal("the exit code of " + program, 0, program.stop());
             }
-            return "all ended with exit code 0";
+            return "all exited with code 0";
         });
         close();
     }

@@ -86,7 +86,7 @@ public final class Story {
     /** The end of a program's log, for whoever looks for the cause of a failure. */
     void logTail(Program program) {
         remark("");
-        remark("The end of the log of " + program + ":");
+        remark("Last log lines of " + program + ":");
         program.process().logTail(LOG_LINES).lines().forEach(this::remark);
     }
 

@@ -24,7 +24,7 @@ final class Timeline {
 
     /** In the order of time. */
     Table table() {
-        Table table = new Table("AFTER", "WHAT");
+        Table table = new Table("TIME", "EVENT");
         moments.stream()
                 .sorted(Comparator.comparingLong(Moment::nanoTime))
                 .forEach(moment -> table.row(Durations.millis(Duration.ofNanos(moment.nanoTime - start)), moment.what));

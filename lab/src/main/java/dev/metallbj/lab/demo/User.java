@@ -66,7 +66,7 @@ final class User implements AutoCloseable {
         boolean answered = udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, LIMIT);
         Check.that(
                 answered,
-                target() + " is answered by " + node.name() + " within " + Durations.seconds(LIMIT),
+                target() + " is served by " + node.name() + " within " + Durations.seconds(LIMIT),
                 udp.report().owners());
     }
 
@@ -74,7 +74,7 @@ final class User implements AutoCloseable {
     Node awaitAnswersFromOther(Stage stage, Node old) {
         Node other = Check.await(
                         LIMIT,
-                        target() + " is answered by another node than " + old.name(),
+                        target() + " is served by a node other than " + old.name(),
                         () -> stage.lab().nodes().stream()
                                 .filter(node -> !node.equals(old))
                                 .filter(node ->

@@ -31,7 +31,7 @@ final class Visitor {
         Port port = node.host().portWithMac(answer.mac().toString()).orElseThrow();
         awaitAnswerFrom(node, target);
         Optional<MacAddress> neighbour = client.neighbour(target.ip());
-        Check.equal("the client's neighbour entry of " + target.ip(), Optional.of(answer.mac()), neighbour);
+        Check.equal("the client's neighbor entry for " + target.ip(), Optional.of(answer.mac()), neighbour);
         return new Visit(target, node, port, answer.mac(), answer.latency());
     }
 
@@ -43,7 +43,7 @@ final class Visitor {
         Port port = node.host().portWithMac(answer.mac().toString()).orElseThrow();
         Check.await(
                 LIMIT,
-                target + " answers from " + node.name(),
+                target + " responds from " + node.name(),
                 () -> client.udp(target.ip(), target.port(), "hello"),
                 Optional.of(node.name() + " hello")::equals);
         return new Visit(target, node, port, answer.mac(), answer.latency());
@@ -53,7 +53,7 @@ final class Visitor {
     private ArpAnswer onlyAnswer(String ip) {
         return Check.await(
                         LIMIT,
-                        "exactly one answer to \"who has " + ip + "?\"",
+                        "exactly one ARP reply to \"who has " + ip + "?\"",
                         () -> client.arp(ip),
                         answers -> answers.size() == 1)
                 .getFirst();
@@ -62,12 +62,12 @@ final class Visitor {
     /** Nobody answers for an address. */
     void expectSilence(String ip) {
         List<ArpAnswer> answers = client.arp(ip);
-        Check.that(answers.isEmpty(), "no answer to \"who has " + ip + "?\"", answers);
+        Check.that(answers.isEmpty(), "no ARP reply to \"who has " + ip + "?\"", answers);
     }
 
     /** Waits until TCP connections to a Service are answered by a node. */
     void awaitAnswerFrom(Node node, Visit.Target target) {
-        Check.await(LIMIT, target + " answers from " + node.name(), () -> answer(target), node.name()::equals);
+        Check.await(LIMIT, target + " responds from " + node.name(), () -> answer(target), node.name()::equals);
     }
 
     /** The name of the node that answers a TCP connection now, or why none does. */
@@ -75,7 +75,7 @@ final class Visitor {
         try {
             return client.http(target.ip(), target.port()).body();
         } catch (IOException e) {
-            return "no answer: " + e.getMessage();
+            return "no response: " + e.getMessage();
         }
     }
 }

@@ -16,7 +16,7 @@ final class FailoverPicture {
 
     static String draw(Failover failover) {
         int outage = failover.outageMillis();
-        String title = failover.from() + " loses its cable, and " + outage + " ms later " + failover.to() + " answers";
+        String title = "Failover from " + failover.from() + " to " + failover.to() + " in " + outage + " ms";
         int bottom = FIRST_ROW + ROW * failover.moments().size();
         Svg svg = new Svg(bottom + 8, title, description(failover), Svg.STYLE)
                 .text(LEFT, 36, "title", title)
@@ -24,13 +24,13 @@ final class FailoverPicture {
                         LEFT,
                         58,
                         "quiet",
-                        "One failover as measured; time runs from the last answer of " + failover.from())
-                .text(LEFT, BAND + 20, "name", "Who answers for " + failover.ip())
+                        "One measured failover. Times are relative to the last response from " + failover.from())
+                .text(LEFT, BAND + 20, "name", "Node serving " + failover.ip())
                 .box(ZERO - 64, BAND, 64, 30, "chosen")
                 .box(ZERO, BAND, END - ZERO, 30, "gap")
                 .box(END, BAND, 86, 30, "chosen")
                 .text(ZERO - 32, BAND + 20, "middle", failover.from())
-                .text((ZERO + END) / 2.0, BAND + 20, "middle", "nobody for " + outage + " ms")
+                .text((ZERO + END) / 2.0, BAND + 20, "middle", "unreachable for " + outage + " ms")
                 .text(END + 43, BAND + 20, "middle", failover.to());
         double before = ZERO;
         int y = FIRST_ROW;

@@ -19,11 +19,11 @@ final class PathPicture {
 
     static String draw(AddressPath path) {
         Speaker winner = path.speakers().getFirst();
-        String title = "How " + path.ip() + " gets to the wire";
-        String description = "Service " + path.service() + " asks for an address. The controller takes " + path.ip()
+        String title = "How " + path.ip() + " is assigned and announced";
+        String description = "Service " + path.service() + " requests an IP. The controller allocates " + path.ip()
                 + " from pool " + path.pool()
-                + " and writes it into the status. Every speaker computes the same winner, "
-                + winner.node() + ", which alone answers the client's ARP request, with " + winner.mac() + ".";
+                + " and writes it to the Service status. Every speaker elects the same node, "
+                + winner.node() + ". Only that node replies to the client's ARP request, with " + winner.mac() + ".";
         Svg svg = new Svg(CLIENT + 64, title, description, Svg.STYLE).text(LEFT, 36, "title", title);
         drawApi(svg, path);
         drawSpeakers(svg, path);
@@ -40,7 +40,7 @@ final class PathPicture {
                         "quiet",
                         String.format(
                                 Locale.ROOT,
-                                "has its answer after %.1f ms, and sends to %s from now on",
+                                "receives the reply after %.1f ms and sends its traffic to %s",
                                 path.answerMillis(),
                                 winner.node()));
         return svg.end();
@@ -51,9 +51,9 @@ final class PathPicture {
         int middle = API + HEIGHT / 2;
         box(svg, LEFT, API, "box", "Service", path.service(), "type: LoadBalancer");
         svg.arrow(LEFT + BOX, middle, LEFT + next, middle);
-        box(svg, LEFT + next, API, "box", "Controller", "IPAddressPool " + path.pool(), "gives a free address");
+        box(svg, LEFT + next, API, "box", "Controller", "IPAddressPool " + path.pool(), "allocates a free IP");
         svg.arrow(LEFT + next + BOX, middle, LEFT + 2 * next, middle);
-        box(svg, LEFT + 2 * next, API, "box", "Status of the Service", path.ip(), "is seen by every speaker");
+        box(svg, LEFT + 2 * next, API, "box", "Service status", path.ip(), "watched by every speaker");
         svg.arrow(RIGHT - BOX / 2.0, API + HEIGHT, RIGHT - BOX / 2.0, SPEAKERS);
     }
 
@@ -63,11 +63,11 @@ final class PathPicture {
                         LEFT + 14,
                         SPEAKERS + 25,
                         "name",
-                        "Speakers elect: all compute the same order, the first announces");
+                        "Election: all speakers rank the nodes alike; the first announces");
         int x = LEFT + 12;
         for (int i = 0; i < path.speakers().size(); i++) {
             Speaker speaker = path.speakers().get(i);
-            String role = i == 0 ? "answers for " + path.ip() : i == 1 ? "silent, next to take over" : "silent";
+            String role = i == 0 ? "announces " + path.ip() : i == 1 ? "standby, next to take over" : "standby";
             box(svg, x, SPEAKER, i == 0 ? "chosen" : "box", speaker.node(), speaker.mac(), role);
             x += BOX + 22;
         }

@@ -16,10 +16,11 @@ final class StandInPicture {
     static String draw(AddressPath path) {
         Speaker owner = path.speakers().getFirst();
         Speaker next = path.speakers().get(1);
-        String title = "While the speaker of " + owner.node() + " is replaced";
-        String description = owner.node() + " has " + path.ip() + " and no speaker. The speaker of " + next.node()
-                + " answers the client's ARP request with the hardware address of " + owner.node()
-                + ". So the client goes on sending there, and its connections live.";
+        String title = "Stand-in while the speaker on " + owner.node() + " restarts";
+        String description =
+                owner.node() + " holds " + path.ip() + ", but its speaker is down. The speaker on " + next.node()
+                        + " replies to the client's ARP request with the MAC address of " + owner.node()
+                        + ". The client keeps sending traffic to that node, so its connections stay open.";
         int right = RIGHT - BOX;
         int below = NODES + HEIGHT;
         return new Svg(CLIENT + 64, title, description, Svg.STYLE)
@@ -27,13 +28,13 @@ final class StandInPicture {
                 .box(LEFT, NODES, BOX, HEIGHT, "chosen")
                 .text(LEFT + 14, NODES + 23, "name", owner.node())
                 .text(LEFT + 14, NODES + 44, "code", owner.mac())
-                .text(LEFT + 14, NODES + 64, "quiet", "no speaker, and the traffic for " + path.ip())
+                .text(LEFT + 14, NODES + 64, "quiet", "speaker down; still serves " + path.ip())
                 .box(right, NODES, BOX, HEIGHT, "box")
                 .text(right + 14, NODES + 23, "name", next.node())
                 .text(right + 14, NODES + 44, "code", next.mac())
-                .text(right + 14, NODES + 64, "quiet", "answers in the name of " + owner.node())
+                .text(right + 14, NODES + 64, "quiet", "replies to ARP on behalf of " + owner.node())
                 .arrow(60, CLIENT, 60, below)
-                .text(74, below + 52, "quiet", "connections, old and new")
+                .text(74, below + 52, "quiet", "existing and new connections")
                 .arrow(right + 20, CLIENT, right + 20, below)
                 .text(right + 34, below + 34, "code", "who has " + path.ip() + "?")
                 .arrow(RIGHT - 20, below, RIGHT - 20, CLIENT)

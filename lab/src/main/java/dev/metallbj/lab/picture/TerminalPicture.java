@@ -34,10 +34,13 @@ final class TerminalPicture {
     static String draw(List<String> terminal, Failover failover) {
         List<Line> lines = timed(terminal);
         int end = lines.getLast().at + REST_MILLIS;
-        String title = "The demo: the cable of " + failover.from() + " is pulled, and " + failover.ip()
-                + " is answered by " + failover.to();
+        String title =
+                "Demo: " + failover.from() + " is unplugged, and " + failover.ip() + " fails over to " + failover.to();
         Svg svg = new Svg(
-                TOP + LINE * lines.size(), title, "A terminal:\n" + String.join("\n", terminal), style(lines, end));
+                TOP + LINE * lines.size(),
+                title,
+                "Terminal output:\n" + String.join("\n", terminal),
+                style(lines, end));
         for (int i = 0; i < lines.size(); i++) {
             Line line = lines.get(i);
             svg.text(LEFT, TOP + (double) LINE * i, (line.look + " l" + i).strip(), line.text);

@@ -15,15 +15,14 @@ class HistogramTest {
     @Test
     void aLineForEveryBucketInWhichThereIsOne() {
         assertEquals(
-                List.of("OUTAGE         HOW OFTEN", "250 to 300 ms  ### 3", "400 to 450 ms  # 1"),
+                List.of("OUTAGE         COUNT", "250 to 300 ms  ### 3", "400 to 450 ms  # 1"),
                 of(299, 250, 412, 270).table().lines());
     }
 
     @Test
     void theMedianIsOneOfThem() {
         assertEquals(
-                "shortest 250 ms, median 270 ms, longest 412 ms",
-                of(299, 250, 412, 270).toString());
+                "min 250 ms, median 270 ms, max 412 ms", of(299, 250, 412, 270).toString());
         assertEquals(Duration.ofMillis(2), of(3, 1, 2).median());
     }
 }

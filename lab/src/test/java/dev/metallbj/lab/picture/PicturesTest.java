@@ -57,7 +57,7 @@ class PicturesTest {
 
         List<String> timeline = texts(requireNonNull(pictures.get("failover.svg")));
         assertTrue(
-                timeline.containsAll(List.of("nobody for 341 ms", "0 ms", "123 ms", "341 ms", "a < b & \"c\"")),
+                timeline.containsAll(List.of("unreachable for 341 ms", "0 ms", "123 ms", "341 ms", "a < b & \"c\"")),
                 timeline::toString);
         assertTrue(timeline.indexOf("123 ms") < timeline.indexOf("341 ms"), timeline::toString);
         List<String> way = texts(requireNonNull(pictures.get("path.svg")));
@@ -67,7 +67,7 @@ class PicturesTest {
         assertTrue(
                 way.containsAll(List.of(
                         "192.0.2.7 is at 02:00:00:00:00:01",
-                        "has its answer after 1.3 ms, and sends to node-x from now on")),
+                        "receives the reply after 1.3 ms and sends its traffic to node-x")),
                 way::toString);
         assertEquals(
                 List.of("$ make demo", "...", "[   1.0 s] Pulled", "   0 ms    last", "   123 ms  ?<b>"),
