@@ -48,8 +48,8 @@ train_alone() { # train_alone COMPONENT HOME [FLAG...]
   pid=$!
   for ((i = 0; i < 240; i++)); do
     sleep 0.5
-    # Only the warning about a failed watch has this key.
-    ! grep -q '"synced":' "$files/log" || break
+    # The warning about a failed list or watch.
+    ! grep -qE '"event":"waiting"|"synced":' "$files/log" || break
     kill -0 $pid 2>/dev/null || { cat "$files/log" >&2; exit 1; }
   done
   sleep 3

@@ -52,8 +52,9 @@ class GenericCpuIT {
                 for (Container container : List.of(controller, speaker)) {
                     LogLine jvm = container.awaitLog(line -> line.event().equals("jvm"));
                     assertTrue(jvm.json().path("aotCache").asBoolean(), jvm::text);
-                    // There is no API server, so startup ends with the warning about a failed watch.
-                    container.awaitLog(line -> line.json().has("synced"));
+                    // There is no API server, so startup ends with the warning about a failed list or watch.
+                    container.awaitLog(line ->
+                            line.event().equals("waiting") || line.json().has("synced"));
                     assertEquals(0, container.stop());
                 }
             }
