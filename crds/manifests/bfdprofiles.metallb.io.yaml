@@ -32,7 +32,7 @@ spec:
       jsonPath: .spec.detectMultiplier
     schema:
       openAPIV3Schema:
-        description: "Timers for BFD, which finds a dead path between node and router sooner than BGP does. BGPPeers name it."
+        description: "Defines timers for BFD, which detects a failed path between a node and a router sooner than BGP does. BGPPeers refer to a profile by name."
         type: object
         properties:
           apiVersion:
@@ -44,47 +44,47 @@ spec:
           metadata:
             type: object
           spec:
-            description: The timers.
+            description: The BFD settings.
             type: object
             properties:
               detectMultiplier:
-                description: Packets missed in a row after which the router takes the node for dead. Without it 3.
+                description: Number of consecutive missed packets after which the router considers the node down. Defaults to 3.
                 type: integer
                 format: int64
                 maximum: 255
                 minimum: 2
                 x-kubernetes-preserve-unknown-fields: true
               echoInterval:
-                description: "Accepted, and without effect."
+                description: Accepted for compatibility; has no effect.
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
                 x-kubernetes-preserve-unknown-fields: true
               echoMode:
-                description: "Accepted, but no echo packets are sent. Not for a peer that gets a pool with IPv6 addresses."
+                description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               minimumTtl:
-                description: The lowest TTL that is accepted in a multi-hop session. Without it 254.
+                description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
                 type: integer
                 format: int64
                 maximum: 254
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               passiveMode:
-                description: The node sends nothing before the router has.
+                description: "If true, the node sends no BFD packets until it has received one from the router."
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               receiveInterval:
-                description: "The shortest time between the router's packets, in milliseconds. Without it 300."
+                description: "Minimum interval between packets received from the router, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
                 x-kubernetes-preserve-unknown-fields: true
               transmitInterval:
-                description: "The shortest time between the node's packets, in milliseconds. Without it 300."
+                description: "Minimum interval between packets sent by the node, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000

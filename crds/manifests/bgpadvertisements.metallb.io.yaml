@@ -33,7 +33,7 @@ spec:
       priority: 10
     schema:
       openAPIV3Schema:
-        description: "Announces the addresses of pools by BGP, and selects the nodes, routers and Services for that."
+        description: "Announces the IPs of pools with BGP, and selects the nodes, routers and Services to which that applies."
         type: object
         properties:
           apiVersion:
@@ -45,11 +45,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: "What to announce, from where and to whom. Without it every node announces every pool to every router."
+            description: "Selects what to announce, from which nodes and to which routers. If omitted, every node announces every pool to every router."
             type: object
             properties:
               aggregationLength:
-                description: Prefix length of IPv4 routes. Not shorter than that of the largest block in each entry of the pools.
+                description: Prefix length of IPv4 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
                 format: int64
                 default: 32
@@ -57,7 +57,7 @@ spec:
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               aggregationLengthV6:
-                description: Prefix length of IPv6 routes. Not shorter than that of the largest block in each entry of the pools.
+                description: Prefix length of IPv6 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
                 format: int64
                 default: 128
@@ -65,30 +65,30 @@ spec:
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               communities:
-                description: "Communities of the routes: 64512:100, large:64512:1:2, a name from a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
+                description: "Communities to attach to the routes. Each is a value such as 64512:100 or large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               ipAddressPoolSelectors:
-                description: "IPAddressPools to announce, by their labels. One matching selector is enough."
+                description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -97,7 +97,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -111,7 +111,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -121,37 +121,37 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               ipAddressPools:
-                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. Without either, all pools."
+                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               localPref:
-                description: "The local preference, sent to iBGP peers only; the higher wins. Without it, or with 0, it is 100."
+                description: "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If omitted or 0, 100 is sent."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that announce, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -160,7 +160,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -174,7 +174,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -184,30 +184,30 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               peers:
-                description: Names of the BGPPeers to announce to. None means all.
+                description: "Names of the BGPPeers to announce to. If empty, all peers are used."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               serviceSelectors:
-                description: "Services to announce, by their labels. One matching selector is enough; none means every Service. Not together with aggregation."
+                description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match. Cannot be combined with aggregation."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -216,7 +216,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -230,7 +230,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string

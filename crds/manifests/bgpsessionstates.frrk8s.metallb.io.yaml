@@ -38,7 +38,7 @@ spec:
       jsonPath: .metadata.annotations.metallb\.io/reason
     schema:
       openAPIV3Schema:
-        description: The state of the BGP session between one node and one router. Written by the speaker on that node.
+        description: Reports the state of the BGP session between one node and one router. Written by the speaker on that node.
         type: object
         properties:
           apiVersion:
@@ -50,24 +50,24 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
-            description: The session.
+            description: The state of the session.
             type: object
             properties:
               bfdStatus:
-                description: "Up, Down, or N/A without a BFDProfile."
+                description: "The BFD state: Up, Down, or N/A if the peer has no BFDProfile."
                 type: string
               bgpStatus:
-                description: "Idle, Connect, Active, OpenSent, OpenConfirm or Established."
+                description: "The BGP state: Idle, Connect, Active, OpenSent, OpenConfirm or Established."
                 type: string
               node:
                 description: The node's name.
                 type: string
               peer:
-                description: "The router: an IPv4 address, an IPv6 address written out with - for :, or the interface of an unnumbered session."
+                description: "The router: an IPv4 address, an expanded IPv6 address with hyphens instead of colons, or the interface of an unnumbered session."
                 type: string
               vrf:
-                description: The VRF; none means the default one.
+                description: The VRF name. Empty means the default VRF.
                 type: string

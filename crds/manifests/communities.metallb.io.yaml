@@ -19,7 +19,7 @@ spec:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "Names for BGP communities, for use in BGPAdvertisements."
+        description: "Defines names for BGP communities, for use in BGPAdvertisements."
         type: object
         properties:
           apiVersion:
@@ -31,21 +31,21 @@ spec:
           metadata:
             type: object
           spec:
-            description: The names.
+            description: The community names to define.
             type: object
             properties:
               communities:
-                description: Each name may be defined once in the namespace.
+                description: The named communities. Each name must be unique in the namespace.
                 type: array
                 items:
                   type: object
                   properties:
                     name:
-                      description: What BGPAdvertisements call the community.
+                      description: The name by which BGPAdvertisements refer to the community.
                       type: string
                       x-kubernetes-preserve-unknown-fields: true
                     value:
-                      description: "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as large:64512:1:2."
+                      description: "A standard community of two 16-bit numbers, such as 64512:100, or a large community of three 32-bit numbers, such as large:64512:1:2."
                       type: string
                       x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-preserve-unknown-fields: true

@@ -51,7 +51,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
-        description: "Addresses for Services of type LoadBalancer, and which Services may use them."
+        description: "Defines IP addresses for Services of type LoadBalancer, and which Services may use them."
         type: object
         properties:
           apiVersion:
@@ -73,34 +73,34 @@ spec:
                   type: string
                 minItems: 1
               autoAssign:
-                description: Whether addresses are assigned from this pool to Services that request neither the pool nor an address.
+                description: "Whether the controller automatically assigns IPs from this pool. If false, only Services that request the pool or one of its IPs use it."
                 type: boolean
                 default: true
               avoidBuggyIPs:
-                description: "Never assign IPv4 addresses that end in .0 or .255: some old devices take them for network or broadcast addresses."
+                description: "If true, IPv4 addresses that end in .0 or .255 are never assigned. Some old devices mistake them for network or broadcast addresses."
                 type: boolean
                 default: false
               serviceAllocation:
-                description: "Restricts the pool to some Services, and sets its priority. Without it every Service may use the pool."
+                description: "Restricts the pool to certain Services and sets its priority. If omitted, every Service may use the pool."
                 type: object
                 properties:
                   namespaceSelectors:
-                    description: "Namespaces whose Services may use the pool, by their labels. One matching selector is enough."
+                    description: Label selectors for namespaces whose Services may use the pool. A namespace must match at least one selector.
                     type: array
                     items:
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -108,7 +108,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -118,37 +118,37 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
                       x-kubernetes-map-type: atomic
                   namespaces:
-                    description: "Names of namespaces whose Services may use the pool, in addition to those that match namespaceSelectors. Without either, all namespaces."
+                    description: "Names of namespaces whose Services may use the pool, in addition to those that match namespaceSelectors. If both fields are empty, all namespaces may use it."
                     type: array
                     items:
                       type: string
                   priority:
-                    description: Pools with a lower number are tried first; those with 0 or without a number come last.
+                    description: Pools with a lower value are tried first. Pools with priority 0 or no priority are tried last.
                     type: integer
                     format: int64
                   serviceSelectors:
-                    description: "Services that may use the pool, by their labels. One matching selector is enough; none means every Service."
+                    description: "Label selectors for Services that may use the pool. A Service must match at least one selector. If empty, all Services match."
                     type: array
                     items:
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -156,7 +156,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -166,7 +166,7 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
@@ -178,7 +178,7 @@ spec:
             type: object
             properties:
               assigned:
-                description: Number of addresses of both families assigned to Services.
+                description: Total number of IPv4 and IPv6 addresses assigned to Services.
                 type: integer
                 format: int64
               assignedIPv4:
@@ -190,7 +190,7 @@ spec:
                 type: integer
                 format: int64
               available:
-                description: Number of free addresses of both families; 9223372036854775807 means that many or more.
+                description: "Total number of free IPv4 and IPv6 addresses, capped at 9223372036854775807."
                 type: integer
                 format: int64
               availableIPv4:
@@ -198,7 +198,7 @@ spec:
                 type: integer
                 format: int64
               availableIPv6:
-                description: Number of free IPv6 addresses; 9223372036854775807 means that many or more.
+                description: "Number of free IPv6 addresses, capped at 9223372036854775807."
                 type: integer
                 format: int64
         required:

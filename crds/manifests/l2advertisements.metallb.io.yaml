@@ -33,7 +33,7 @@ spec:
       priority: 10
     schema:
       openAPIV3Schema:
-        description: "Announces the addresses of pools by ARP and NDP, and selects the nodes, interfaces and Services for that."
+        description: "Announces the IPs of pools with ARP and NDP, and selects the nodes, interfaces and Services to which that applies."
         type: object
         properties:
           apiVersion:
@@ -45,31 +45,31 @@ spec:
           metadata:
             type: object
           spec:
-            description: "What to announce, and from where. Without it every pool is announced, from any node and on every interface."
+            description: "Selects what to announce and from where. If omitted, every pool is announced from any node on all interfaces."
             type: object
             properties:
               interfaces:
-                description: Names of the network interfaces to announce on. None means every interface.
+                description: "Names of the network interfaces to announce on. If empty, all interfaces are used."
                 type: array
                 items:
                   type: string
               ipAddressPoolSelectors:
-                description: "IPAddressPools to announce, by their labels. One matching selector is enough."
+                description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -77,7 +77,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -87,33 +87,33 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
                   x-kubernetes-map-type: atomic
               ipAddressPools:
-                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. Without either, all pools."
+                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
               nodeSelectors:
-                description: "Nodes that may announce, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that may announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -121,7 +121,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -131,32 +131,32 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
                   x-kubernetes-map-type: atomic
               preferredNodeSelectors:
-                description: Nodes to prefer among those that may announce. The weights of all matching entries are added; the node with the highest sum announces.
+                description: "Preferences among the eligible nodes. A node's score is the sum of the weights of all entries that match it, and the node with the highest score announces."
                 type: array
                 items:
                   type: object
                   properties:
                     preference:
-                      description: Selects the nodes by their labels.
+                      description: Label selector for the preferred nodes.
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -164,7 +164,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -174,13 +174,13 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
                       x-kubernetes-map-type: atomic
                     weight:
-                      description: "Added to the score of each matching node, 1 to 100."
+                      description: Weight from 1 to 100 that is added to the score of each matching node.
                       type: integer
                       format: int32
                       maximum: 100
@@ -189,22 +189,22 @@ spec:
                   - preference
                   - weight
               serviceSelectors:
-                description: "Services to announce, by their labels. One matching selector is enough; none means every Service."
+                description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -212,7 +212,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -222,7 +222,7 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string

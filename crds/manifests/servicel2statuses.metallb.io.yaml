@@ -29,7 +29,7 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: "The node and interfaces that a Service is announced from. Written by the speaker on that node, one for each announced Service."
+        description: Reports the node and interfaces that a Service is announced from. The speaker on that node writes one for each Service that it announces.
         type: object
         properties:
           apiVersion:
@@ -41,14 +41,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
             description: Where the Service is announced.
             type: object
             properties:
               interfaces:
-                description: The network interfaces that the Service is announced on; none means all of them.
+                description: The network interfaces that the Service is announced on. Empty means all interfaces.
                 type: array
                 items:
                   type: object

@@ -34,7 +34,7 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: A router that the nodes announce addresses to by BGP.
+        description: Defines a router to which the nodes announce IPs with BGP.
         type: object
         properties:
           apiVersion:
@@ -46,39 +46,39 @@ spec:
           metadata:
             type: object
           spec:
-            description: "The router, and how the nodes talk to it."
+            description: The router and the settings of its BGP sessions.
             type: object
             properties:
               bfdProfile:
-                description: Name of a BFDProfile. Without it the session has no BFD.
+                description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               connectTime:
-                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and without effect; see dualStackAddressFamily.
+                description: Deprecated and has no effect. Use dualStackAddressFamily.
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
-                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
-                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
                 x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
-                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
@@ -89,49 +89,49 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               holdTime:
-                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               interface:
-                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
-                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               localASN:
-                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               myASN:
-                description: The AS number of the nodes; not 0.
+                description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -140,7 +140,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -154,7 +154,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -164,11 +164,11 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               password:
-                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
-                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
                 properties:
                   name:
@@ -176,7 +176,7 @@ spec:
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                   namespace:
-                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
@@ -199,7 +199,7 @@ spec:
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               routerID:
-                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
@@ -238,7 +238,7 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: A router that the nodes announce addresses to by BGP.
+        description: Defines a router to which the nodes announce IPs with BGP.
         type: object
         properties:
           apiVersion:
@@ -250,39 +250,39 @@ spec:
           metadata:
             type: object
           spec:
-            description: "The router, and how the nodes talk to it."
+            description: The router and the settings of its BGP sessions.
             type: object
             properties:
               bfdProfile:
-                description: Name of a BFDProfile. Without it the session has no BFD.
+                description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               connectTime:
-                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and without effect; see dualStackAddressFamily.
+                description: Deprecated and has no effect. Use dualStackAddressFamily.
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
-                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
-                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
                 x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
-                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
@@ -293,49 +293,49 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               holdTime:
-                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               interface:
-                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
-                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               localASN:
-                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               myASN:
-                description: The AS number of the nodes; not 0.
+                description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -344,7 +344,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -358,7 +358,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -368,11 +368,11 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               password:
-                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
-                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
                 properties:
                   name:
@@ -380,7 +380,7 @@ spec:
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                   namespace:
-                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
@@ -404,7 +404,7 @@ spec:
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               routerID:
-                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               sourceAddress:

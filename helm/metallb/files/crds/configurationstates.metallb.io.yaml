@@ -29,7 +29,7 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
-        description: Whether the controller or a speaker can use the current configuration. Each of them writes its own.
+        description: Reports whether the controller or a speaker can use the current configuration. Each component writes its own ConfigurationState.
         type: object
         properties:
           apiVersion:
@@ -41,14 +41,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
-            description: What the component reports about the configuration.
+            description: The configuration status that the component reports.
             type: object
             properties:
               conditions:
-                description: "The same as conditions, for each part of the component."
+                description: "The status of each part of the component, as conditions."
                 type: array
                 items:
                   type: object
@@ -58,7 +58,7 @@ spec:
                       type: string
                       format: date-time
                     message:
-                      description: Details for people; may be empty.
+                      description: Human-readable details. May be empty.
                       type: string
                       maxLength: 32768
                     observedGeneration:
@@ -67,7 +67,7 @@ spec:
                       format: int64
                       minimum: 0
                     reason:
-                      description: "Reason for the last change, one CamelCase word for programs."
+                      description: "Machine-readable reason for the last transition, in CamelCase."
                       type: string
                       maxLength: 1024
                       minLength: 1
@@ -94,10 +94,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               errorSummary:
-                description: "What is wrong: object, field, value and remedy. Empty when nothing is wrong."
+                description: "The configuration errors, each with the object, field, value and suggested fix. Empty if there are no errors."
                 type: string
               result:
-                description: Whether the component can use the configuration.
+                description: Whether the configuration is valid for the component.
                 type: string
                 enum:
                 - Invalid

@@ -29,7 +29,7 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: The routers that one node announces a Service to. Written by the speaker on that node.
+        description: Reports the routers to which one node announces a Service. Written by the speaker on that node.
         type: object
         properties:
           apiVersion:
@@ -41,7 +41,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
             x-kubernetes-preserve-unknown-fields: true
           status:
@@ -56,7 +56,7 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               peers:
-                description: "Names of the BGPPeers that the routes are meant for, whether the session is up or not."
+                description: "Names of the BGPPeers that should receive the routes, whether or not their sessions are established."
                 type: array
                 items:
                   type: string

@@ -70,7 +70,7 @@ public final class Controller implements AutoCloseable {
     private static final int EVENTS_WAITING = 20_000;
 
     private final Health health = new Health();
-    private final Health.Condition cachesRead = health.condition("caches", "not read yet");
+    private final Health.Condition cachesRead = health.condition("caches", "configuration not loaded yet");
     private final ReconcilerThread thread = new ReconcilerThread();
     private final HttpPort healthPort;
     private final HttpPort metricsPort;

@@ -28,74 +28,86 @@ final class ControllerFlags {
                     "ml-secret-name",
                     ValueType.text("NAME"),
                     "",
-                    "Secret with the key that encrypts the speakers' gossip; created if it does not exist. Empty: none is created.")
+                    "Name of the Secret that holds the speakers' gossip key. The controller creates it if"
+                            + " it does not exist. If empty, no Secret is created.")
             .orElseFrom("METALLB_ML_SECRET_NAME");
     static final Flag<String> DEPLOYMENT = Flag.of(
                     "deployment",
                     ValueType.text("NAME"),
                     "",
-                    "Deployment of this controller, which becomes the owner of that Secret.")
+                    "Name of this controller's Deployment, which is set as the owner of the gossip key Secret.")
             .orElseFrom("METALLB_DEPLOYMENT");
     static final Flag<WebhookMode> WEBHOOK_MODE = Flag.of(
             "webhook-mode",
             ValueType.oneOf(WebhookMode.class),
             WebhookMode.ENABLED,
-            "Whether pools and advertisements are validated before they are stored; onlywebhook does nothing else.");
+            "Whether to run the validating webhook for pools and advertisements. With onlywebhook, the"
+                    + " controller runs only the webhook and assigns no IPs.");
     static final Flag<Boolean> DISABLE_CERT_ROTATION = Flag.of(
             "disable-cert-rotation",
             ValueType.bool(),
             false,
-            "Use the webhook's certificate in --cert-dir, instead of creating and renewing one.");
+            "Use the webhook certificate in --cert-dir instead of creating and renewing one automatically.");
     static final Flag<String> CERT_DIR = Flag.of(
             "cert-dir",
             ValueType.text("DIR"),
             "/tmp/k8s-webhook-server/serving-certs",
-            "Directory with the webhook's certificate; only with --disable-cert-rotation.");
+            "Directory that contains the webhook certificate. Used only with --disable-cert-rotation.");
     static final Flag<String> CERT_SERVICE_NAME = Flag.of(
             "cert-service-name",
             ValueType.text("NAME"),
             "metallb-webhook-service",
-            "Service through which the API server calls the webhook.");
+            "Name of the Service through which the API server calls the webhook.");
     static final Flag<String> WEBHOOK_SECRET = Flag.of(
-            "webhook-secret", ValueType.text("NAME"), "metallb-webhook-cert", "Secret with the webhook's certificate.");
+            "webhook-secret",
+            ValueType.text("NAME"),
+            "metallb-webhook-cert",
+            "Name of the Secret that stores the webhook certificate.");
 
     static final Flag<Integer> WEBHOOK_PORT = Flag.of(
-            "webhook-port", ValueType.port(), 9443, "HTTPS port of the webhooks; 0 takes any free port, for tests.");
+            "webhook-port",
+            ValueType.port(),
+            9443,
+            "HTTPS port of the webhook server. 0 selects a free port, for tests.");
 
     static final Flag<Integer> STATUS_PAGE_PORT = Flag.of(
             "status-page-port",
             ValueType.port(),
             7480,
-            "Port of the status page on loopback, which kubectl port-forward reaches; 0 = off. Also off with --webhook-mode=onlywebhook.");
+            "Loopback port of the status page, for use with kubectl port-forward. 0 disables the page, as"
+                    + " does --webhook-mode=onlywebhook.");
 
     static final Flag<String> OBJECTS_CONFIGMAP = Flag.of(
             "objects-configmap",
             ValueType.text("NAME"),
             "",
-            "ConfigMap with the pools and advertisements of the chart's values, which are applied from there; empty: none.");
+            "Name of the ConfigMap that holds the pools and advertisements from the chart values, for the"
+                    + " controller to apply. If empty, none are applied.");
 
     static final Flag<List<String>> PROCESSORS = Flag.of(
                     "processors",
                     ValueType.list("NAMES"),
                     List.of(),
-                    "Processors for which the speakers' image is made, as in the label kubernetes.io/arch; Nodes with others get a Warning event. Empty: all.")
+                    "CPU architectures that the speaker image supports, as values of the"
+                            + " kubernetes.io/arch label. Other Nodes get a Warning Event. If empty, all are"
+                            + " assumed to be supported.")
             .orElseFrom("METALLB_PROCESSORS");
 
     static final Flag<Duration> LEASE_DURATION = Flag.of(
             "lease-duration",
             ValueType.duration(),
             LeaseSettings.DEFAULT.duration(),
-            "How long the other replicas wait before they replace a leader that no longer renews its Lease.");
+            "How long standby replicas wait before they replace a leader that has stopped renewing its Lease.");
     static final Flag<Duration> LEASE_RENEW_DEADLINE = Flag.of(
             "lease-renew-deadline",
             ValueType.duration(),
             LeaseSettings.DEFAULT.renewDeadline(),
-            "How long a leader that cannot renew its Lease continues to write.");
+            "How long the leader continues to write while it cannot renew its Lease.");
     static final Flag<Duration> LEASE_RETRY_PERIOD = Flag.of(
             "lease-retry-period",
             ValueType.duration(),
             LeaseSettings.DEFAULT.retryPeriod(),
-            "Time between renewals of the Lease.");
+            "Interval between Lease renewals.");
 
     private ControllerFlags() {}
 
@@ -105,11 +117,16 @@ final class ControllerFlags {
         Duration deadline = arguments.get(LEASE_RENEW_DEADLINE);
         Duration retry = arguments.get(LEASE_RETRY_PERIOD);
         if (!LeaseSettings.fit(duration, deadline, retry)) {
-            throw new UsageException("--lease-duration=" + print(LEASE_DURATION, duration)
-                    + " --lease-renew-deadline=" + print(LEASE_RENEW_DEADLINE, deadline)
-                    + " --lease-retry-period=" + print(LEASE_RETRY_PERIOD, retry)
-                    + " do not fit together: duration > deadline > period > 0 must hold, each by 100ms or more, and duration is at most "
-                    + print(LEASE_DURATION, LeaseSettings.LONGEST) + ", for example 15s, 10s and 2s");
+            throw new UsageException("--lease-duration="
+                    + print(LEASE_DURATION, duration)
+                    + " --lease-renew-deadline="
+                    + print(LEASE_RENEW_DEADLINE, deadline)
+                    + " --lease-retry-period="
+                    + print(LEASE_RETRY_PERIOD, retry)
+                    + " are inconsistent: duration > deadline > period > 0 must hold with gaps of at least"
+                    + " 100ms, and the duration must not exceed "
+                    + print(LEASE_DURATION, LeaseSettings.LONGEST)
+                    + "; for example, use 15s, 10s and 2s");
         }
         return new LeaseSettings(duration, deadline, retry);
     }

@@ -96,7 +96,13 @@ public final class InstallationCheck {
                     HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER).build(),
                     HttpResponse.BodyHandlers.ofString());
             if (answer.statusCode() != OK || !answer.body().contains(SERIES)) {
-                missing.add("Pod " + pod + ": " + url + " answers " + answer.statusCode() + ": "
+                missing.add("Pod "
+                        + pod
+                        + ": "
+                        + url
+                        + " returned "
+                        + answer.statusCode()
+                        + ": "
                         + answer.body().lines().limit(3).toList());
             }
         } catch (IOException failed) {

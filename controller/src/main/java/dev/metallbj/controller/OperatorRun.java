@@ -87,7 +87,7 @@ final class OperatorRun implements AutoCloseable {
                                 .addKeyValue(
                                         "resource", informer.getApiTypeClass().getSimpleName())
                                 .setCause(cause)
-                                .log("a watch has failed and is not resumed; restart the controller");
+                                .log("a watch failed and will not be resumed; restart the controller");
                     }
                 });
     }

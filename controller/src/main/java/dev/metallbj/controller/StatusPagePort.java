@@ -59,7 +59,9 @@ final class StatusPagePort implements AutoCloseable {
         try {
             return HttpPort.openOnLoopback(ControllerFlags.STATUS_PAGE_PORT, number, page::at);
         } catch (StartupException taken) {
-            LOG.atWarn().addKeyValue("event", "noStatusPage").log("there is no status page: " + taken.getMessage());
+            LOG.atWarn()
+                    .addKeyValue("event", "noStatusPage")
+                    .log("the status page is unavailable: " + taken.getMessage());
             return HttpPort.off();
         }
     }

@@ -77,8 +77,9 @@ class ControllerFlagsTest {
         Arguments wrong = Controller.arguments(List.of("--lease-duration=8s"), Map.of());
         UsageException refused = assertThrows(UsageException.class, () -> ControllerFlags.leaseSettings(wrong));
         assertEquals(
-                "--lease-duration=8s --lease-renew-deadline=10s --lease-retry-period=2s do not fit together: duration > deadline"
-                        + " > period > 0 must hold, each by 100ms or more, and duration is at most 1h, for example 15s, 10s and 2s",
+                "--lease-duration=8s --lease-renew-deadline=10s --lease-retry-period=2s are inconsistent:"
+                        + " duration > deadline > period > 0 must hold with gaps of at least 100ms, and the duration"
+                        + " must not exceed 1h; for example, use 15s, 10s and 2s",
                 refused.getMessage());
     }
 }

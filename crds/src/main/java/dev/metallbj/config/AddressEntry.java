@@ -13,7 +13,7 @@ public final class AddressEntry {
     private static final int V6_BITS = 128;
     private static final int V4_IN_V6_PREFIX = V6_BITS - V4_BITS;
 
-    static final String ADVICE = "a block is written like 192.0.2.0/28, a range like 192.0.2.10-192.0.2.20";
+    static final String ADVICE = "use a block such as 192.0.2.0/28 or a range such as 192.0.2.10-192.0.2.20";
 
     private AddressEntry() {}
 
@@ -47,8 +47,15 @@ public final class AddressEntry {
             IpRange block = read(entry);
             return IpAddress.tryParse(entry.substring(0, slash))
                     .filter(host -> !host.equals(block.first()))
-                    .map(host -> "covers all addresses from " + block.first() + " to " + block.last() + "; for " + host
-                            + " alone write " + single(host) + ", for the whole block "
+                    .map(host -> "covers all addresses from "
+                            + block.first()
+                            + " to "
+                            + block.last()
+                            + "; for only "
+                            + host
+                            + " use "
+                            + single(host)
+                            + ", and for the whole block use "
                             + block.cidrs().getFirst());
         } catch (InvalidTextException neither) {
             return Optional.empty();
@@ -71,12 +78,15 @@ public final class AddressEntry {
         if (first.family() != last.family()) {
             throw new InvalidTextException(
                     MIXED_FAMILIES,
-                    "is a range from " + first.family() + " to " + last.family()
-                            + "; both ends must be of the same family, so write one entry for each family");
+                    "is a range from "
+                            + first.family()
+                            + " to "
+                            + last.family()
+                            + "; both ends must be in the same IP family, so use one entry for each family");
         }
         if (first.compareTo(last) > 0) {
             throw new InvalidTextException(
-                    RANGE_REVERSED, "starts after its end; write " + last + "-" + first + " if that is meant");
+                    RANGE_REVERSED, "starts after its end; did you mean " + last + "-" + first + "?");
         }
         return new IpRange(first, last);
     }
@@ -87,8 +97,10 @@ public final class AddressEntry {
         if (address.isEmpty()) {
             throw new InvalidTextException(
                     BAD_RANGE,
-                    verb + " with \"" + end
-                            + "\", which is not an IP address; a range is written like 192.0.2.10-192.0.2.20");
+                    verb
+                            + " with \""
+                            + end
+                            + "\", which is not an IP address; use a range such as 192.0.2.10-192.0.2.20");
         }
         return address.get();
     }
@@ -110,7 +122,7 @@ public final class AddressEntry {
         if (block == null || block.last().family() != block.base().family()) {
             throw new InvalidTextException(
                     MIXED_FAMILIES,
-                    "reaches into the IPv4-mapped addresses ::ffff:0:0/96; write IPv4 addresses in IPv4 notation");
+                    "overlaps the IPv4-mapped addresses ::ffff:0:0/96; use IPv4 notation for IPv4 addresses");
         }
         return block.range();
     }
@@ -132,13 +144,12 @@ public final class AddressEntry {
 
     private static InvalidTextException badPrefixLength(int bits) {
         return new InvalidTextException(
-                BAD_CIDR,
-                "needs a prefix length from 0 to " + bits + " after the /; a block is written like 192.0.2.0/28");
+                BAD_CIDR, "needs a prefix length from 0 to " + bits + " after the /; use a block such as 192.0.2.0/28");
     }
 
     private static InvalidTextException notCidr(Optional<IpAddress> single) {
         if (single.isPresent()) {
-            return new InvalidTextException(BAD_CIDR, "has no prefix length; write " + single(single.get()));
+            return new InvalidTextException(BAD_CIDR, "has no prefix length; use " + single(single.get()));
         }
         return new InvalidTextException(BAD_CIDR, "is neither a CIDR block nor a range; " + ADVICE);
     }

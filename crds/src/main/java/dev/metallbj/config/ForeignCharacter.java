@@ -38,7 +38,7 @@ public record ForeignCharacter(int codePoint, String before) {
     public String toString() {
         String name = Character.getName(codePoint);
         String belongs = lookalike(codePoint)
-                .map(right -> right.isEmpty() ? ", which is invisible" : ", where \"" + right + "\" belongs")
+                .map(right -> right.isEmpty() ? ", which is invisible" : ", instead of \"" + right + "\"")
                 .orElse("");
         return String.format("U+%04X", codePoint) + (name == null ? "" : " (" + name + ")") + place() + belongs;
     }

@@ -28,10 +28,10 @@ final class MistypedEntry {
         boolean one = entries.size() == 1 && all;
         if (foreign.isPresent()) {
             return Optional.of(
-                    "has " + foreign.get() + "; " + (one ? "write " + readable.getFirst() : AddressEntry.ADVICE));
+                    "has " + foreign.get() + "; " + (one ? "use " + readable.getFirst() : AddressEntry.ADVICE));
         }
         return one && !entries.getFirst().equals(text)
-                ? Optional.of("has an extra space or separator; write " + readable.getFirst())
+                ? Optional.of("has an extra space or separator; use " + readable.getFirst())
                 : Optional.empty();
     }
 

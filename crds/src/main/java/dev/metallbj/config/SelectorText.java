@@ -71,11 +71,11 @@ public final class SelectorText {
     }
 
     private void number() throws InvalidTextException {
-        String value = word("a whole number");
+        String value = word("an integer");
         try {
             Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw wrong("compares with \"" + value + "\"; > and < need a whole number");
+            throw wrong("compares with \"" + value + "\"; > and < need an integer");
         }
     }
 

@@ -64,13 +64,22 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
 
     /** About the limited advertisement, to be read after its name. */
     public String ofLimited() {
-        return fields() + " have no effect for " + poolTexts() + ", which L2Advertisement " + unlimited
-                + " announces without limits";
+        return fields()
+                + " have no effect for "
+                + poolTexts()
+                + ", which L2Advertisement "
+                + unlimited
+                + " announces without restrictions";
     }
 
     /** About the unlimited advertisement, to be read after its name. */
     public String ofUnlimited() {
-        return "announces " + poolTexts() + " without limits, so " + fields() + " of L2Advertisement " + limited
+        return "announces "
+                + poolTexts()
+                + " without restrictions, so "
+                + fields()
+                + " of L2Advertisement "
+                + limited
                 + " have no effect there";
     }
 

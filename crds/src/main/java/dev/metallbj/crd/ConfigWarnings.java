@@ -96,9 +96,13 @@ public final class ConfigWarnings {
     private void anyValue(String field, Selector selector) {
         for (Map.Entry<String, String> label : new TreeMap<>(selector.matchLabels()).entrySet()) {
             if (label.getValue().equals(ANY_VALUE)) {
-                warnings.add(object + ": " + field + ".matchLabels \"" + label.getKey()
-                        + ": *\" matches any value of the label; in standard Kubernetes that is the operator Exists of"
-                        + " matchExpressions");
+                warnings.add(object
+                        + ": "
+                        + field
+                        + ".matchLabels \""
+                        + label.getKey()
+                        + ": *\" matches any value of the label; the standard Kubernetes equivalent is the"
+                        + " Exists operator in matchExpressions");
             }
         }
     }

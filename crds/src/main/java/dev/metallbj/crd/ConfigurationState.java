@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Whether one component, {@code controller} or {@code speaker-<node>}, could read the configuration (behaviour 1.4). */
-@JsonClassDescription(
-        "Whether the controller or a speaker can use the current configuration. Each of them writes its own.")
+@JsonClassDescription("Reports whether the controller or a speaker can use the current configuration. Each component"
+        + " writes its own ConfigurationState.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("configurationstates")
@@ -36,7 +36,7 @@ public final class ConfigurationState extends MetallbResource {
     private @Nullable Status status;
 
     /** Null between the creation of the object and the first write of its status. */
-    @JsonPropertyDescription("What the component reports about the configuration.")
+    @JsonPropertyDescription("The configuration status that the component reports.")
     public @Nullable Status getStatus() {
         return status;
     }
@@ -63,13 +63,14 @@ public final class ConfigurationState extends MetallbResource {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
-            @JsonPropertyDescription("Whether the component can use the configuration.")
+            @JsonPropertyDescription("Whether the configuration is valid for the component.")
             Result result,
 
-            @JsonPropertyDescription("What is wrong: object, field, value and remedy. Empty when nothing is wrong.")
+            @JsonPropertyDescription("The configuration errors, each with the object, field, value and suggested fix."
+                    + " Empty if there are no errors.")
             String errorSummary,
 
-            @JsonPropertyDescription("The same as conditions, for each part of the component.")
+            @JsonPropertyDescription("The status of each part of the component, as conditions.")
             List<Condition> conditions) {
         public Status {
             result = requireNonNullElse(result, Result.UNKNOWN);
@@ -116,9 +117,9 @@ public final class ConfigurationState extends MetallbResource {
             @Required
             @Size(min = 1, max = 1024)
             @Pattern("^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$")
-            @JsonPropertyDescription("Reason for the last change, one CamelCase word for programs.")
+            @JsonPropertyDescription("Machine-readable reason for the last transition, in CamelCase.")
             String reason,
 
-            @Required @Size(max = 32768) @JsonPropertyDescription("Details for people; may be empty.")
+            @Required @Size(max = 32768) @JsonPropertyDescription("Human-readable details. May be empty.")
             String message) {}
 }

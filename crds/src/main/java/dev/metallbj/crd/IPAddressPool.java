@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses that Services of type LoadBalancer may get, and which Services may have them (behaviour 1.1 and 4). */
-@JsonClassDescription("Addresses for Services of type LoadBalancer, and which Services may use them.")
+@JsonClassDescription("Defines IP addresses for Services of type LoadBalancer, and which Services may use them.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("ipaddresspools")
@@ -98,19 +98,18 @@ public final class IPAddressPool extends MetallbResource {
             List<String> addresses,
 
             @Default("true")
-            @JsonPropertyDescription(
-                    "Whether addresses are assigned from this pool to Services that request neither the"
-                            + " pool nor an address.")
+            @JsonPropertyDescription("Whether the controller automatically assigns IPs from this pool. If false, only"
+                    + " Services that request the pool or one of its IPs use it.")
             Boolean autoAssign,
 
             @Default("false")
             @JsonProperty("avoidBuggyIPs")
             @JsonPropertyDescription(
-                    "Never assign IPv4 addresses that end in .0 or .255: some old devices take them for"
-                            + " network or broadcast addresses.")
+                    "If true, IPv4 addresses that end in .0 or .255 are never assigned. Some old devices"
+                            + " mistake them for network or broadcast addresses.")
             Boolean avoidBuggyIPs,
 
-            @JsonPropertyDescription("Restricts the pool to some Services, and sets its priority. Without it every"
+            @JsonPropertyDescription("Restricts the pool to certain Services and sets its priority. If omitted, every"
                     + " Service may use the pool.")
             @Nullable
             ServiceAllocation serviceAllocation) {
@@ -132,22 +131,21 @@ public final class IPAddressPool extends MetallbResource {
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record ServiceAllocation(
             @JsonPropertyDescription(
-                    "Pools with a lower number are tried first; those with 0 or without a number come last.")
+                    "Pools with a lower value are tried first. Pools with priority 0 or no priority are"
+                            + " tried last.")
             Long priority,
 
             @JsonPropertyDescription(
                     "Names of namespaces whose Services may use the pool, in addition to those that match"
-                            + " namespaceSelectors. Without either, all namespaces.")
+                            + " namespaceSelectors. If both fields are empty, all namespaces may use it.")
             List<String> namespaces,
 
-            @JsonPropertyDescription(
-                    "Namespaces whose Services may use the pool, by their labels. One matching selector is"
-                            + " enough.")
+            @JsonPropertyDescription("Label selectors for namespaces whose Services may use the pool. A namespace must"
+                    + " match at least one selector.")
             List<Selector> namespaceSelectors,
 
-            @JsonPropertyDescription(
-                    "Services that may use the pool, by their labels. One matching selector is enough; none"
-                            + " means every Service.")
+            @JsonPropertyDescription("Label selectors for Services that may use the pool. A Service must match at least"
+                    + " one selector. If empty, all Services match.")
             List<Selector> serviceSelectors) {
         public ServiceAllocation {
             priority = requireNonNullElse(priority, 0L);
@@ -180,15 +178,14 @@ public final class IPAddressPool extends MetallbResource {
             Long availableIPv4,
 
             @JsonProperty("availableIPv6")
-            @JsonPropertyDescription("Number of free IPv6 addresses; 9223372036854775807 means that many or more.")
+            @JsonPropertyDescription("Number of free IPv6 addresses, capped at 9223372036854775807.")
             @Nullable
             Long availableIPv6,
 
-            @JsonPropertyDescription("Number of addresses of both families assigned to Services.") @Nullable
+            @JsonPropertyDescription("Total number of IPv4 and IPv6 addresses assigned to Services.") @Nullable
             Long assigned,
 
-            @JsonPropertyDescription(
-                    "Number of free addresses of both families; 9223372036854775807 means that many or more.")
+            @JsonPropertyDescription("Total number of free IPv4 and IPv6 addresses, capped at 9223372036854775807.")
             @Nullable
             Long available) {
         /** With the totals computed. */

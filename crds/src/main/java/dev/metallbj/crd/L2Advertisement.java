@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Which pools are announced by ARP and NDP, from where, and for which Services (behaviour 1.2 and 5). */
-@JsonClassDescription(
-        "Announces the addresses of pools by ARP and NDP, and selects the nodes, interfaces and Services for that.")
+@JsonClassDescription("Announces the IPs of pools with ARP and NDP, and selects the nodes, interfaces and Services to"
+        + " which that applies.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("l2advertisements")
@@ -33,7 +33,8 @@ public final class L2Advertisement extends MetallbResource {
 
     /** One without a {@code spec} announces every pool from every node and interface. */
     @JsonPropertyDescription(
-            "What to announce, and from where. Without it every pool is announced, from any node and on every interface.")
+            "Selects what to announce and from where. If omitted, every pool is announced from any node"
+                    + " on all interfaces.")
     public Spec getSpec() {
         return spec;
     }
@@ -47,28 +48,27 @@ public final class L2Advertisement extends MetallbResource {
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Spec(
             @JsonPropertyDescription("Names of the IPAddressPools to announce, in addition to those that match"
-                    + " ipAddressPoolSelectors. Without either, all pools.")
+                    + " ipAddressPoolSelectors. If both fields are empty, all pools are announced.")
             List<String> ipAddressPools,
 
-            @JsonPropertyDescription("IPAddressPools to announce, by their labels. One matching selector is enough.")
+            @JsonPropertyDescription(
+                    "Label selectors for the IPAddressPools to announce. A pool must match at least one" + " selector.")
             List<Selector> ipAddressPoolSelectors,
 
-            @JsonPropertyDescription(
-                    "Nodes that may announce, by their labels. One matching selector is enough; none means"
-                            + " every node.")
+            @JsonPropertyDescription("Label selectors for the nodes that may announce. A node must match at least one"
+                    + " selector. If empty, all nodes match.")
             List<Selector> nodeSelectors,
 
-            @JsonPropertyDescription("Names of the network interfaces to announce on. None means every interface.")
+            @JsonPropertyDescription(
+                    "Names of the network interfaces to announce on. If empty, all interfaces are used.")
             List<String> interfaces,
 
-            @JsonPropertyDescription(
-                    "Services to announce, by their labels. One matching selector is enough; none means every"
-                            + " Service.")
+            @JsonPropertyDescription("Label selectors for the Services to announce. A Service must match at least one"
+                    + " selector. If empty, all Services match.")
             List<Selector> serviceSelectors,
 
-            @JsonPropertyDescription(
-                    "Nodes to prefer among those that may announce. The weights of all matching entries are"
-                            + " added; the node with the highest sum announces.")
+            @JsonPropertyDescription("Preferences among the eligible nodes. A node's score is the sum of the weights of"
+                    + " all entries that match it, and the node with the highest score announces.")
             List<PreferredNodeSelector> preferredNodeSelectors) {
         static final Spec EMPTY = new Spec(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -90,10 +90,13 @@ public final class L2Advertisement extends MetallbResource {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record PreferredNodeSelector(
-            @Required @Min(1) @Max(100) @JsonPropertyDescription("Added to the score of each matching node, 1 to 100.")
+            @Required
+            @Min(1)
+            @Max(100)
+            @JsonPropertyDescription("Weight from 1 to 100 that is added to the score of each matching node.")
             int weight,
 
-            @Required @JsonPropertyDescription("Selects the nodes by their labels.")
+            @Required @JsonPropertyDescription("Label selector for the preferred nodes.")
             Selector preference) {
         public PreferredNodeSelector {
             preference = requireNonNullElse(preference, Selector.EVERYTHING);

@@ -47,8 +47,7 @@ public abstract class MetallbResource implements HasMetadata, Namespaced {
 
     /** {@code Kind namespace/name}, as messages to the user name the object. */
     public String describe() {
-        String name =
-                metadata.getName() == null || metadata.getName().isEmpty() ? "(without a name)" : metadata.getName();
+        String name = metadata.getName() == null || metadata.getName().isEmpty() ? "(unnamed)" : metadata.getName();
         return getKind() + " " + (metadata.getNamespace() == null ? "" : metadata.getNamespace() + "/") + name;
     }
 }

@@ -18,11 +18,11 @@ import java.util.Map;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Selector(
-        @JsonPropertyDescription("Labels and their required values; all must match. The value * matches any value of a"
-                + " label that exists.")
+        @JsonPropertyDescription("Labels and their required values. All must match. The value * matches any value,"
+                + " provided that the label exists.")
         Map<String, String> matchLabels,
 
-        @JsonPropertyDescription("Requirements on labels; all must be met, as well as those of matchLabels.")
+        @JsonPropertyDescription("Label requirements. All must be met, in addition to matchLabels.")
         List<Expression> matchExpressions) {
     static final Selector EVERYTHING = new Selector(Map.of(), List.of());
 
@@ -39,16 +39,18 @@ public record Selector(
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Expression(
-            @Required @JsonPropertyDescription("The label's name.")
+            @Required @JsonPropertyDescription("The label key.")
             String key,
 
             @Required
-            @JsonPropertyDescription(
-                    "In: the label has one of the values. NotIn: it has none of them, or does not exist."
-                            + " Exists, DoesNotExist: the label exists or not, whatever its value.")
+            @JsonPropertyDescription("In: the label has one of the values. NotIn: the label has none of the values, or"
+                    + " does not exist. Exists and DoesNotExist: the label exists or does not exist,"
+                    + " regardless of its value.")
             String operator,
 
-            @JsonPropertyDescription("At least one for In and NotIn, none for Exists and DoesNotExist.")
+            @JsonPropertyDescription(
+                    "The label values. In and NotIn require at least one value; Exists and DoesNotExist"
+                            + " allow none.")
             List<String> values) {
         public Expression {
             key = requireNonNullElse(key, "");

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Written by a speaker: the node that announces a Service, and on which interfaces (behaviour 1.3). */
-@JsonClassDescription(
-        "The node and interfaces that a Service is announced from. Written by the speaker on that node, one for each announced Service.")
+@JsonClassDescription("Reports the node and interfaces that a Service is announced from. The speaker on that node"
+        + " writes one for each Service that it announces.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("servicel2statuses")
@@ -63,7 +63,8 @@ public final class ServiceL2Status extends MetallbResource {
             @JsonPropertyDescription("The Service's namespace.")
             String serviceNamespace,
 
-            @JsonPropertyDescription("The network interfaces that the Service is announced on; none means all of them.")
+            @JsonPropertyDescription(
+                    "The network interfaces that the Service is announced on. Empty means all interfaces.")
             List<Interface> interfaces) {
         public Status {
             node = requireNonNullElse(node, "");

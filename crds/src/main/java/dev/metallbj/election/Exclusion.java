@@ -24,7 +24,7 @@ public enum Exclusion {
             (node, about) -> about.lacksEndpoint(node.name())),
     ADDRESS_OF_ANOTHER_NODE(
             "the address belongs to another node",
-            "remove the addresses of nodes from the pool, or give the service another address",
+            "remove node addresses from the pool, or give the service another IP",
             (node, about) -> about.isAddressOfAnother(node.name())),
     NO_INTERFACE(
             "none of the allowed interfaces is up",

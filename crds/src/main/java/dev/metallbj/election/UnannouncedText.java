@@ -38,9 +38,10 @@ public final class UnannouncedText {
         return switch (nobody.reason()) {
             case NO_CANDIDATE -> withoutCandidate(address, nobody.excluded());
             case SHARED_IP_WITH_SERVICE_SELECTOR ->
-                address + " is not announced: the service has the annotation metallb.io/allow-shared-ip, and an"
-                        + " L2Advertisement for it has serviceSelectors, so two nodes could announce the same address; use"
-                        + " L2Advertisements without serviceSelectors, or give the service an address of its own";
+                address
+                        + " is not announced: the service has the annotation metallb.io/allow-shared-ip and one of"
+                        + " its L2Advertisements has serviceSelectors, so two nodes could announce the same IP; use"
+                        + " L2Advertisements without serviceSelectors, or give the service its own IP";
             case NO_MATCHING_ADVERTISEMENT, NO_ENDPOINTS, IP_NOT_ALLOWED ->
                 "no L2Advertisement covers " + address
                         + placement

@@ -22,7 +22,7 @@ class AddressEntryFuzzTest {
     private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\ufe58\ufe63\uff0d";
     private static final String ODD =
             "0189afx.:/%-,; \u00a0\u2013\u2212\u200b\uff11\uff0e\u0663\u00e9\ud83d\ude00\u0000";
-    private static final Pattern ADVICE = Pattern.compile("; write ([0-9a-f.:/-]+)$");
+    private static final Pattern ADVICE = Pattern.compile("; use ([0-9a-f.:/-]+)$");
 
     private final Random random = new Random(SEED);
 

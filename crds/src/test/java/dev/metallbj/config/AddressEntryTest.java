@@ -48,17 +48,17 @@ class AddressEntryTest {
             value = {
                 "''|BAD_CIDR|neither",
                 "rubbish|BAD_CIDR|neither",
-                "192.0.2.1|BAD_CIDR|write 192.0.2.1/32",
-                "2001:db8::1|BAD_CIDR|write 2001:db8::1/128",
-                "192.0.2.0 /28|BAD_CIDR|an extra space or separator; write 192.0.2.0/28",
-                "192.0.2.0/\u00a028|BAD_CIDR|write 192.0.2.0/28",
-                "192.0.2.0/28,|BAD_CIDR|write 192.0.2.0/28",
+                "192.0.2.1|BAD_CIDR|use 192.0.2.1/32",
+                "2001:db8::1|BAD_CIDR|use 2001:db8::1/128",
+                "192.0.2.0 /28|BAD_CIDR|an extra space or separator; use 192.0.2.0/28",
+                "192.0.2.0/\u00a028|BAD_CIDR|use 192.0.2.0/28",
+                "192.0.2.0/28,|BAD_CIDR|use 192.0.2.0/28",
                 "192.0.2.0/33|BAD_CIDR|0 to 32",
                 "192.0.2.0/4294967296|BAD_CIDR|0 to 32",
                 "192.0.2.0/|BAD_CIDR|0 to 32",
                 "192.0.2.0/+28|BAD_CIDR|0 to 32",
                 "192.0.2.0/255.255.255.240|BAD_CIDR|0 to 32",
-                "192.0.2.0/２８|BAD_CIDR|has U+FF12 (FULLWIDTH DIGIT TWO) after \"192.0.2.0/\", where \"2\" belongs; write 192.0.2.0/28",
+                "192.0.2.0/２８|BAD_CIDR|has U+FF12 (FULLWIDTH DIGIT TWO) after \"192.0.2.0/\", instead of \"2\"; use 192.0.2.0/28",
                 "2001:db8::/129|BAD_CIDR|0 to 128",
                 "192.0.02.0/28|BAD_CIDR|neither",
                 "[2001:db8::]/64|BAD_CIDR|neither",
@@ -75,7 +75,7 @@ class AddressEntryTest {
                 "192.0.2.0/-1|BAD_RANGE|starts with \"192.0.2.0/\"",
                 "192.0.2.5-9|BAD_RANGE|ends with \"9\"",
                 "fe80::1%eth0-fe80::2|BAD_RANGE|starts with",
-                "192.0.2.9-192.0.2.5|RANGE_REVERSED|write 192.0.2.5-192.0.2.9",
+                "192.0.2.9-192.0.2.5|RANGE_REVERSED|did you mean 192.0.2.5-192.0.2.9",
                 "192.0.2.1-2001:db8::1|MIXED_FAMILIES|from IPv4 to IPv6",
                 "2001:db8::1-192.0.2.1|MIXED_FAMILIES|from IPv6 to IPv4",
                 "::ffff:0:0/95|MIXED_FAMILIES|::ffff:0:0/96",
@@ -101,8 +101,7 @@ class AddressEntryTest {
         String text = "192.0.2.30 " + Character.toString(Integer.parseInt(code, 16)) + " 192.0.2.39";
         InvalidTextException problem = assertThrows(InvalidTextException.class, () -> AddressEntry.parse(text));
         assertEquals(
-                "has U+" + code + " (" + name
-                        + ") after \"192.0.2.30 \", where \"-\" belongs; write 192.0.2.30-192.0.2.39",
+                "has U+" + code + " (" + name + ") after \"192.0.2.30 \", instead of \"-\"; use 192.0.2.30-192.0.2.39",
                 problem.explanation());
     }
 
@@ -110,9 +109,9 @@ class AddressEntryTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "192.0.2.\u200b0/28|has U+200B (ZERO WIDTH SPACE) after \"192.0.2.\", which is invisible; write 192.0.2.0/28",
-                "é192.0.2.0/28|has U+00E9 (LATIN SMALL LETTER E WITH ACUTE) at the beginning; a block is written",
-                "192.0.2.1–192.0.2.2, 192.0.2.5–192.0.2.6|where \"-\" belongs, and contains 2 entries; make each a separate list"
+                "192.0.2.\u200b0/28|has U+200B (ZERO WIDTH SPACE) after \"192.0.2.\", which is invisible; use 192.0.2.0/28",
+                "é192.0.2.0/28|has U+00E9 (LATIN SMALL LETTER E WITH ACUTE) at the beginning; use a block such as",
+                "192.0.2.1–192.0.2.2, 192.0.2.5–192.0.2.6|instead of \"-\", and contains 2 entries; make each a separate list"
                         + " item: 192.0.2.1-192.0.2.2, 192.0.2.5-192.0.2.6",
             })
     void otherCharactersAreNamedToo(String text, String explanation) {
@@ -123,14 +122,12 @@ class AddressEntryTest {
     @Test
     void anAddressInsideABlockIsWarnedOf() {
         assertEquals(
-                Optional.of(
-                        "covers all addresses from 192.0.2.0 to 192.0.2.255; for 192.0.2.11 alone write 192.0.2.11/32, for the"
-                                + " whole block 192.0.2.0/24"),
+                Optional.of("covers all addresses from 192.0.2.0 to 192.0.2.255; for only 192.0.2.11 use 192.0.2.11/32,"
+                        + " and for the whole block use 192.0.2.0/24"),
                 AddressEntry.warning("192.0.2.11/24"));
         assertEquals(
-                Optional.of(
-                        "covers all addresses from 2001:db8:: to 2001:db8::ff; for 2001:db8::7 alone write 2001:db8::7/128, for"
-                                + " the whole block 2001:db8::/120"),
+                Optional.of("covers all addresses from 2001:db8:: to 2001:db8::ff; for only 2001:db8::7 use"
+                        + " 2001:db8::7/128, and for the whole block use 2001:db8::/120"),
                 AddressEntry.warning(" 2001:db8::7/120 "));
         for (String quiet :
                 List.of("192.0.2.0/24", "192.0.2.11/32", "192.0.2.11-192.0.2.12", "192.0.2.11", "192.0.2.11/33")) {
@@ -142,7 +139,7 @@ class AddressEntryTest {
     void adviceIsValid() throws InvalidTextException {
         InvalidTextException problem =
                 assertThrows(InvalidTextException.class, () -> AddressEntry.parse("2001:db8::9-2001:db8::1"));
-        String advised = problem.explanation().replaceAll(".*write (\\S+) if.*", "$1");
+        String advised = problem.explanation().replaceAll(".*did you mean (\\S+)\\?", "$1");
         assertEquals("2001:db8::1-2001:db8::9", AddressEntry.parse(advised).toString());
     }
 }

@@ -56,7 +56,7 @@ final class SelectorTextTest {
                 "app in (a,b)c| \"c\" at character 13",
                 "app in a,b)|expected (",
                 "app>x| compares with \"x\"",
-                "app>|ends at character 5; expected a whole number",
+                "app>|ends at character 5; expected an integer",
                 "-app| label name \"-app\"",
                 "Example.com/app| label prefix \"Example.com\"",
                 "/app| label prefix \"\"",

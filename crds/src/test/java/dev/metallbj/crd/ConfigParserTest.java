@@ -25,7 +25,7 @@ class ConfigParserTest {
                 "addresses: [rubbish]|BAD_CIDR|spec.addresses[0] \"rubbish\" is neither",
                 "addresses: [192.0.2.1/32, 192.0.2.9-192.0.2.5]|RANGE_REVERSED|spec.addresses[1] \"192.0.2.9-192.0.2.5\" starts after",
                 "addresses: [192.0.2.1-x]|BAD_RANGE|ends with \"x\"",
-                "addresses: [192.0.2.1-2001:db8::1]|MIXED_FAMILIES|write one entry for each",
+                "addresses: [192.0.2.1-2001:db8::1]|MIXED_FAMILIES|use one entry for each",
                 "addresses: [192.0.2.0/28, 192.0.2.8/32]|OVERLAP|spec.addresses[1] \"192.0.2.8/32\" overlaps \"192.0.2.0/28\" (spec.addresses[0] of IPAddressPool ns/p)",
                 "serviceAllocation: {namespaces: [a, b, a]}|DUPLICATE_NAMESPACE|spec.serviceAllocation.namespaces[2] \"a\"",
                 "serviceAllocation: {namespaceSelectors: [{matchLabels: {a: b}}, {matchLabels: {a: b}}]}|DUPLICATE_SELECTOR|namespaceSelectors[1] \"a=b\" is the same as spec.serviceAllocation.namespaceSelectors[0]",
@@ -69,7 +69,7 @@ class ConfigParserTest {
                 pool("a", "{addresses: [192.0.2.0/28]}") + pool("a", "{addresses: [192.0.2.0/28]}"));
         assertOnly(
                 Rule.NO_NAME,
-                "IPAddressPool (without a name): ",
+                "IPAddressPool (unnamed): ",
                 "metadata.name is missing",
                 "---\nkind: IPAddressPool\napiVersion: metallb.io/v1beta1\nspec: {addresses: [192.0.2.0/28]}\n");
     }

@@ -15,10 +15,12 @@ class ConfigWarningsTest {
     void anyValueIsExplainedWhereverASelectorStands() {
         assertEquals(
                 List.of(
-                        "IPAddressPool ns/p: spec.serviceAllocation.namespaceSelectors[1].matchLabels \"team: *\" matches any"
-                                + " value of the label; in standard Kubernetes that is the operator Exists of matchExpressions",
-                        "IPAddressPool ns/p: spec.serviceAllocation.serviceSelectors[0].matchLabels \"app: *\" matches any"
-                                + " value of the label; in standard Kubernetes that is the operator Exists of matchExpressions"),
+                        "IPAddressPool ns/p: spec.serviceAllocation.namespaceSelectors[1].matchLabels \"team: *\""
+                                + " matches any value of the label; the standard Kubernetes equivalent is the Exists operator"
+                                + " in matchExpressions",
+                        "IPAddressPool ns/p: spec.serviceAllocation.serviceSelectors[0].matchLabels \"app: *\""
+                                + " matches any value of the label; the standard Kubernetes equivalent is the Exists operator"
+                                + " in matchExpressions"),
                 ConfigWarnings.of(pool(
                         "p",
                         "",
@@ -49,7 +51,7 @@ class ConfigWarningsTest {
         assertEquals(
                 List.of(
                         "IPAddressPool ns/p: spec.addresses[1] \"192.0.2.77/26\" covers all addresses from 192.0.2.64 to"
-                                + " 192.0.2.127; for 192.0.2.77 alone write 192.0.2.77/32, for the whole block 192.0.2.64/26"),
+                                + " 192.0.2.127; for only 192.0.2.77 use 192.0.2.77/32, and for the whole block use 192.0.2.64/26"),
                 ConfigWarnings.of(pool("p", "", "{addresses: [192.0.2.0/28, 192.0.2.77/26, 192.0.2.130/32]}")));
     }
 
@@ -62,11 +64,12 @@ class ConfigWarningsTest {
         assertEquals(
                 List.of(
                         "L2Advertisement ns/some: nodeSelectors, interfaces have no effect for pool a, which L2Advertisement"
-                                + " default announces without limits"),
+                                + " default announces without restrictions"),
                 ConfigWarnings.of(limited, pools, List.of(unlimited)));
         assertEquals(
-                List.of("L2Advertisement ns/default: announces pool a without limits, so nodeSelectors, interfaces of"
-                        + " L2Advertisement some have no effect there"),
+                List.of(
+                        "L2Advertisement ns/default: announces pool a without restrictions, so nodeSelectors, interfaces of"
+                                + " L2Advertisement some have no effect there"),
                 ConfigWarnings.of(unlimited, pools, List.of(limited)));
         // Also while the pool they both name is still to come.
         assertEquals(
@@ -90,7 +93,7 @@ class ConfigWarningsTest {
                 pool("e", "zone: x", "{}"));
         assertEquals(
                 List.of("L2Advertisement ns/some: serviceSelectors have no effect for pools a, c, d and 1 more, which"
-                        + " L2Advertisement everything announces without limits"),
+                        + " L2Advertisement everything announces without restrictions"),
                 ConfigWarnings.of(limited, pools, List.of(everything)));
     }
 
@@ -112,7 +115,7 @@ class ConfigWarningsTest {
         // Preferences count only on the nodes and for the Services selected; interfaces add up all the same.
         assertEquals(
                 List.of("L2Advertisement ns/some: interfaces have no effect for pools a, b, which L2Advertisement x"
-                        + " announces without limits"),
+                        + " announces without restrictions"),
                 ConfigWarnings.of(
                         advertisement(
                                 "some",
@@ -137,9 +140,8 @@ class ConfigWarningsTest {
         ParsedConfig.Valid valid =
                 assertInstanceOf(ParsedConfig.Valid.class, ResourceYaml.of(yaml).parse());
         assertEquals(
-                List.of(
-                        "L2Advertisement some: interfaces have no effect for pool a, which L2Advertisement default announces"
-                                + " without limits"),
+                List.of("L2Advertisement some: interfaces have no effect for pool a, which L2Advertisement default"
+                        + " announces without restrictions"),
                 valid.warnings());
     }
 

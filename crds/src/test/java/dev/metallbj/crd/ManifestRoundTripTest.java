@@ -151,7 +151,7 @@ class ManifestRoundTripTest {
                 IPAddressPool.class);
         assertEquals(List.of("192.0.2.0/30"), pool.getSpec().addresses());
         assertTrue(pool.getSpec().autoAssign() && !pool.getSpec().avoidBuggyIPs());
-        assertEquals("IPAddressPool (without a name)", pool.describe());
+        assertEquals("IPAddressPool (unnamed)", pool.describe());
         assertEquals(
                 List.of(),
                 SERIALIZATION

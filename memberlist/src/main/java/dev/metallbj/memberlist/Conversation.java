@@ -48,7 +48,7 @@ final class Conversation implements StreamEvents {
         switch (answer) {
             case Message.PushPull remote -> merge(stream, remote);
             case Message.Failure(String text) -> {
-                membership.refusedBy(stream.peer, "it says: " + printable(text));
+                membership.refusedBy(stream.peer, "remote error: " + printable(text));
                 membership.notMet(stream, Failure.BROKEN);
             }
             default -> membership.notMet(stream, Failure.BROKEN);

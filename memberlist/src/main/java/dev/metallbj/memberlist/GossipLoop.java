@@ -128,7 +128,7 @@ final class GossipLoop implements Runnable {
                 guardedTurn();
             }
         } catch (IOException e) {
-            LOG.atError().setCause(e).log("memberlist has ended because of an error of its selector");
+            LOG.atError().setCause(e).log("memberlist stopped because its I/O selector failed");
         } finally {
             dueAt = NEVER;
             guarded(this::closePort);
@@ -257,8 +257,11 @@ final class GossipLoop implements Runnable {
     }
 
     private String bindProblem(IOException e) {
-        return "cannot open the memberlist port, UDP and TCP " + settings.endpoint() + ": " + e.getMessage()
-                + "; the address must be one of this host's, and the port free. Trying again";
+        return "cannot open the memberlist port, UDP and TCP "
+                + settings.endpoint()
+                + ": "
+                + e.getMessage()
+                + "; the address must belong to this host and the port must be free. Trying again";
     }
 
     private void takeRequests() {
@@ -419,6 +422,6 @@ final class GossipLoop implements Runnable {
 
     private void defect(RuntimeException defect) {
         meter.dropped(Drop.INTERNAL_ERROR, 1);
-        LOG.atError().setCause(defect).log("an error in a turn of memberlist; it goes on");
+        LOG.atError().setCause(defect).log("unexpected error in the memberlist loop; continuing");
     }
 }

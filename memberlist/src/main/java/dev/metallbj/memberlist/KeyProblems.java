@@ -61,10 +61,11 @@ final class KeyProblems {
                 Problem.STRANGERS,
                 Problem.STRANGERS,
                 now,
-                () ->
-                        "too many members have joined that are no known nodes, and further ones are refused, the last one called \""
-                                + Conversation.printable(member) + "\"; "
-                                + (hasKey ? "they have the key" : "without a key anybody can join"));
+                () -> "too many members that are not known nodes have joined, so further unknown"
+                        + " members are rejected (most recently \""
+                        + Conversation.printable(member)
+                        + "\"); "
+                        + (hasKey ? "they have the gossip key" : "without a gossip key, any host can join"));
     }
 
     private static @Nullable Problem problem(DropReason reason) {
@@ -81,14 +82,14 @@ final class KeyProblems {
                 problem,
                 from,
                 now,
-                () -> "memberlist packets from " + Endpoint.text(from) + " are dropped: " + reason(problem));
+                () -> "dropping memberlist packets from " + Endpoint.text(from) + ": " + reason(problem));
     }
 
     private static String reason(Problem problem) {
         return switch (problem) {
-            case NOT_ENCRYPTED -> "they are not encrypted, and this member has a key";
-            case NO_KEY -> "they are encrypted, and this member has no key";
-            default -> "they are encrypted with another key";
+            case NOT_ENCRYPTED -> "they are not encrypted, but this member has a key";
+            case NO_KEY -> "they are encrypted, but this member has no key";
+            default -> "they are encrypted with a different key";
         };
     }
 }

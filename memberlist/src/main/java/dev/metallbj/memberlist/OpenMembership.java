@@ -179,7 +179,7 @@ final class OpenMembership implements AutoCloseable {
             LOG.atError()
                     .setCause(defect)
                     .addKeyValue("from", Endpoint.text(from.address()))
-                    .log("an error while handling a memberlist packet; it is ignored");
+                    .log("failed to handle a memberlist packet; ignoring it");
         }
     }
 
@@ -267,7 +267,7 @@ final class OpenMembership implements AutoCloseable {
                 () -> "two members use the name " + known.name() + ": "
                         + Endpoint.text(known.endpoint().address()) + " and "
                         + Endpoint.text(claimed)
-                        + (known.endpoint().address().equals(claimed) ? " (another port)" : "")
+                        + (known.endpoint().address().equals(claimed) ? " (different port)" : "")
                         + "; the second is ignored. Names must be unique");
     }
 
@@ -333,7 +333,7 @@ final class OpenMembership implements AutoCloseable {
                 Problem.EXCHANGE_REFUSED,
                 peer.address(),
                 clock.now(),
-                () -> "no members are exchanged with " + Endpoint.text(peer.address()) + ": " + reason);
+                () -> "push/pull sync with " + Endpoint.text(peer.address()) + " was rejected: " + reason);
     }
 
     /** The listed peers. */

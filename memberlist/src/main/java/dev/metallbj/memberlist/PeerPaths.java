@@ -84,7 +84,10 @@ final class PeerPaths {
                     Problem.TCP_BLOCKED,
                     node,
                     now,
-                    () -> "member " + node + " answers by UDP but not by TCP; firewalls must let through TCP " + peer);
+                    () -> "member "
+                            + node
+                            + " responds over UDP but not over TCP; firewalls must allow TCP to "
+                            + peer);
             return;
         }
         problems.over(Problem.TCP_BLOCKED, node);
@@ -92,18 +95,27 @@ final class PeerPaths {
                 Problem.PEER_SILENT,
                 node,
                 now,
-                () -> "member " + node + " cannot be reached for " + (now - since) / 1_000_000_000 + " s: TCP " + peer
-                        + " " + what(failure));
+                () -> "member "
+                        + node
+                        + " has been unreachable for "
+                        + (now - since) / 1_000_000_000
+                        + " s: TCP "
+                        + peer
+                        + " "
+                        + what(failure));
     }
 
     private static String what(Failure failure) {
         return switch (failure) {
             case REFUSED ->
-                "refuses connections; if the member runs, a firewall rejects them, or it listens on another port";
+                "refuses connections; if the member is running, a firewall rejects them or the member"
+                        + " listens on a different port";
             case NOT_CONNECTED ->
-                "does not answer; if the host is up, a firewall drops the packets: TCP and UDP must be open between all members";
-            case NO_ANSWER -> "accepts connections but does not answer on them; the process may be paused";
-            case BROKEN -> "closes connections; the member has another key, or another program listens there";
+                "does not respond; if the host is up, a firewall drops the packets: TCP and UDP must be"
+                        + " open between all members";
+            case NO_ANSWER -> "accepts connections but does not respond; the process may be paused";
+            case BROKEN ->
+                "closes connections; the member has a different key, or another process listens on" + " that port";
         };
     }
 
@@ -122,8 +134,11 @@ final class PeerPaths {
                     Problem.UDP_BLOCKED,
                     node,
                     now,
-                    () -> "member " + node + " answers by TCP but never by UDP; firewalls must let through UDP " + peer
-                            + ", and UDP to this member's port");
+                    () -> "member "
+                            + node
+                            + " responds over TCP but never over UDP; firewalls must allow UDP to "
+                            + peer
+                            + " and to this member's port");
         }
     }
 }

@@ -60,7 +60,7 @@ class PeerPathsTest {
         assertEquals(List.of(), said, "it may have too little CPU");
         paths.answered("node-2", PEER, Way.STREAM, 60 * SECOND);
         assertEquals(1, said.size());
-        assertTrue(said.getFirst().contains("UDP 192.0.2.2:7946"), said::toString);
+        assertTrue(said.getFirst().contains("UDP to 192.0.2.2:7946"), said::toString);
     }
 
     @Test

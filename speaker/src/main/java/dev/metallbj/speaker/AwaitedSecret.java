@@ -40,9 +40,15 @@ final class AwaitedSecret {
                 if (key.isPresent()) {
                     return key.get();
                 }
-                problem = "Secret " + namespace + "/" + name + " with the key " + KEY
-                        + " does not exist yet; the controller creates it (its --ml-secret-name): is it running?"
-                        + " Until then this node announces nothing";
+                problem = "Secret "
+                        + namespace
+                        + "/"
+                        + name
+                        + " with the key "
+                        + KEY
+                        + " does not exist yet; check that the controller, which creates it"
+                        + " (--ml-secret-name), is running. This node announces nothing until the Secret"
+                        + " exists";
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 problem = "Secret " + namespace + "/" + name + " cannot be read: " + Causes.line(e);
             }

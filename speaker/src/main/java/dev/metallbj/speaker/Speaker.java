@@ -250,10 +250,13 @@ public final class Speaker {
                     .addKeyValue("event", "members")
                     .log(
                             flags.get(SpeakerFlags.ML_LABELS).isEmpty()
-                                    ? "gossip is off without --ml-bindaddr, and the speakers' Pods are not watched without --ml-labels: every node counts as a"
-                                            + " member, and addresses stay on a node that fails"
-                                    : "gossip is off without --ml-bindaddr: the nodes with a ready speaker Pod are members, and the addresses of a node that fails"
-                                            + " move only when Kubernetes has noticed it");
+                                    ? "gossip is disabled because --ml-bindaddr is not set, and"
+                                            + " speaker Pods are not watched because --ml-labels is not"
+                                            + " set: every node counts as a member, and IPs do not fail"
+                                            + " over when a node fails"
+                                    : "gossip is disabled because --ml-bindaddr is not set: nodes"
+                                            + " with a ready speaker Pod count as members, and IPs fail"
+                                            + " over only after Kubernetes detects a node failure");
         }
     }
 
@@ -286,7 +289,7 @@ public final class Speaker {
                 done &= agent.get().awaitLeft(LEAVE_MILLIS);
             }
             done &= bgp.awaitLeft();
-            LOG.info(done ? "speaker stopped" : "speaker stopped before everything was withdrawn");
+            LOG.info(done ? "speaker stopped" : "speaker stopped before all announcements were withdrawn");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -44,40 +44,44 @@ final class SpeakerFlags {
             false);
 
     static final Flag<String> NODE_NAME = Flag.of(
-                    "node-name", ValueType.text("NAME"), "", "Name of the Node this program runs on; required.")
+                    "node-name", ValueType.text("NAME"), "", "Name of the Node that this speaker runs on. Required.")
             .orElseFrom("METALLB_NODE_NAME");
     static final Flag<Optional<IpAddress>> ML_BIND_ADDRESS = Flag.of(
                     "ml-bindaddr",
                     ADDRESS_OR_NONE,
                     Optional.empty(),
-                    "Address that gossip listens on; empty: no gossip, and the nodes with a ready speaker Pod are members.")
+                    "IP address that gossip listens on. If empty, gossip is disabled and nodes with a"
+                            + " ready speaker Pod count as members.")
             .orElseFrom("METALLB_ML_BIND_ADDR");
     static final Flag<Integer> ML_BIND_PORT = Flag.of(
-                    "ml-bindport", ValueType.integer("PORT", 1, 65535), 7946, "UDP and TCP port of gossip.")
+                    "ml-bindport", ValueType.integer("PORT", 1, 65535), 7946, "UDP and TCP port for gossip.")
             .orElseFrom("METALLB_ML_BIND_PORT");
     static final Flag<String> ML_LABELS = Flag.of(
                     "ml-labels",
                     SELECTOR,
                     "",
-                    "Label selector of the speakers' Pods; empty: all Pods of the namespace, and without gossip every node is a member.")
+                    "Label selector for the speaker Pods. If empty, all Pods in the namespace match; if"
+                            + " gossip is also disabled, every node counts as a member.")
             .orElseFrom("METALLB_ML_LABELS");
     static final Flag<String> ML_SECRET_KEY_PATH = Flag.of(
                     "ml-secret-key-path",
                     ValueType.text("DIR"),
                     "",
-                    "Directory with the file secretkey, which encrypts gossip; empty: not encrypted.")
+                    "Directory that contains the gossip key in a file named secretkey. If empty, gossip"
+                            + " is not encrypted.")
             .orElseFrom("METALLB_ML_SECRET_KEY_PATH");
     static final Flag<String> ML_SECRET_NAME = Flag.of(
                     "ml-secret-name",
                     ValueType.text("NAME"),
                     "",
-                    "Secret to read from the API server while the directory of --ml-secret-key-path has no file secretkey; empty: the file is required.")
+                    "Name of the Secret to read from the API server if the --ml-secret-key-path directory"
+                            + " has no secretkey file yet. If empty, the file is required.")
             .orElseFrom("METALLB_ML_SECRET_NAME");
     static final Flag<String> ML_CONFIG_FILE = Flag.of(
             "ml-config-file",
             ValueType.text("FILE"),
             GossipSettings.DEFAULT_FILE.toString(),
-            "File with gossip parameters; optional.");
+            "Optional JSON file with gossip parameters.");
     static final Flag<Boolean> ML_WAN_CONFIG =
             Flag.of("ml-wan-config", ValueType.bool(), false, "Use slower gossip timing, for wide area networks.");
     static final Flag<Boolean> IGNORE_EXCLUDE_LB = Flag.of(
@@ -94,34 +98,39 @@ final class SpeakerFlags {
             "on-conflict",
             ValueType.oneOf(OnConflict.class),
             OnConflict.ANNOUNCE,
-            "What to do with an address that another machine uses: announce it anyway, or refuse to announce it.");
+            "What to do when another host already uses a Service's IP: announce the IP anyway, or refuse"
+                    + " to announce it.");
 
     static final Flag<Duration> STAND_IN = Flag.of(
             "stand-in",
             ValueType.duration(),
             Duration.ofMinutes(2),
-            "How long other speakers answer in the name of a node that lives while its speaker is away, so that its addresses stay there; 0: they take them over at once.");
+            "How long other speakers stand in for a live node whose speaker is down, replying with that"
+                    + " node's MAC address so that its IPs do not move. With 0, they take over the IPs immediately.");
 
     static final Flag<Boolean> BGP = Flag.of(
             "bgp",
             ValueType.bool(),
             true,
-            "Announce to the routers that BGPPeers name; false: the BGP kinds have no effect.");
+            "Announce IPs to the routers defined by BGPPeers. If false, BGP resources have no effect.");
     static final Flag<OnCordon> BGP_CORDON = Flag.of(
             "bgp-cordon",
             ValueType.oneOf(OnCordon.class),
             OnCordon.DEPREFER,
-            "What a cordon does to this node's BGP routes: routers are asked to use them last, or nothing.");
+            "How cordoning this node affects its BGP routes: deprefer asks routers to prefer other nodes,"
+                    + " and ignore leaves the routes unchanged.");
     static final Flag<Duration> BGP_DRAIN_TIME = Flag.of(
             "bgp-drain-time",
             ValueType.duration(),
             Duration.ofSeconds(2),
-            "How long a speaker that stops lets routers move traffic away before it withdraws its routes; the Pod's grace period must be 2 s longer.");
+            "How long a terminating speaker waits for routers to move traffic away before it withdraws"
+                    + " its routes. The Pod's termination grace period must be 2 s longer.");
     static final Flag<Duration> BGP_LOCAL_DELAY = Flag.of(
             "bgp-local-delay",
             ValueType.duration(),
             Duration.ZERO,
-            "With externalTrafficPolicy Local, how long the route waits for kube-proxy after the first endpoint on this node is ready.");
+            "For Services with externalTrafficPolicy Local, how long to delay the route after the first"
+                    + " endpoint on this node becomes ready, so that kube-proxy can catch up.");
 
     private static final List<Flag<?>> OWN = List.of(
             NODE_NAME,
@@ -157,7 +166,8 @@ final class SpeakerFlags {
         flags.addAll(OWN);
         return new CommandLine(
                 "metallb-speaker",
-                "Announces the addresses of Services of type LoadBalancer by ARP and NDP, each from one elected node, and to routers by BGP.",
+                "Announces the IPs of Services of type LoadBalancer: with ARP and NDP from one elected"
+                        + " node per IP, and to routers with BGP.",
                 flags,
                 CommonFlags.IGNORED);
     }

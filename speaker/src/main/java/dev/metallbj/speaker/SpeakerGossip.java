@@ -76,7 +76,7 @@ final class SpeakerGossip {
                 .addKeyValue("port", flags.get(SpeakerFlags.ML_BIND_PORT))
                 .addKeyValue("profile", settings.profile())
                 .addKeyValue("encrypted", settings.isEncrypted())
-                .log("gossip is on");
+                .log("gossip is enabled");
         MemberlistGossip gossip = new MemberlistGossip(
                 flags.get(SpeakerFlags.NODE_NAME),
                 bindAddress,

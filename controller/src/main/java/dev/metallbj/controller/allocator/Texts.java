@@ -63,32 +63,37 @@ final class Texts {
     private static String where(Place place) {
         return place.pool()
                 .map(pool -> place.address() + " is in the pool \"" + pool + "\""
-                        + (place.avoided() ? ", which never assigns it because of avoidBuggyIPs" : ""))
-                .orElse(place.address() + " is in no pool");
+                        + (place.avoided() ? ", which excludes it because avoidBuggyIPs is set" : ""))
+                .orElse(place.address() + " is not in any pool");
     }
 
     /** Why a pool's {@code serviceAllocation} keeps a Service of this namespace out. */
     static String closed(Why why, String namespace) {
         return why == Why.NOT_FOR_NAMESPACE
-                ? "its serviceAllocation is not for the namespace \"" + namespace + "\""
-                : "no serviceSelector of its serviceAllocation matches the labels of the service";
+                ? "its serviceAllocation does not allow the namespace \"" + namespace + "\""
+                : "none of the serviceSelectors in its serviceAllocation match the service's labels";
     }
 
     /** What keeps two Services from sharing an address. */
     static String difference(IpAddress address, SharingKey theirs, SharingKey own) {
         if (theirs.key().isEmpty()) {
-            return address + " is not shared: the service that has it lacks metallb.io/allow-shared-ip"
-                    + (own.key().isEmpty() ? ", and so does this one" : "");
+            return address
+                    + " is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation"
+                    + (own.key().isEmpty() ? ", and neither does this service" : "");
         }
-        String shared = address + " is shared under the key " + CutText.quoted(theirs.key());
+        String shared = address + " is shared with the sharing key " + CutText.quoted(theirs.key());
         if (own.key().isEmpty()) {
-            return shared + ", and this service has no metallb.io/allow-shared-ip";
+            return shared + ", but this service has no metallb.io/allow-shared-ip annotation";
         }
         if (!own.key().equals(theirs.key())) {
-            return shared + ", and this service has " + CutText.quoted(own.key())
-                    + (plain(own.key()).equals(plain(theirs.key())) ? ", which only looks the same" : "");
+            return shared
+                    + ", but this service has the key "
+                    + CutText.quoted(own.key())
+                    + (plain(own.key()).equals(plain(theirs.key()))
+                            ? ", which looks the same but contains different characters"
+                            : "");
         }
-        return shared + " by services with " + policy(theirs) + ", and this one has " + policy(own);
+        return shared + " by services with " + policy(theirs) + ", but this service has " + policy(own);
     }
 
     private static String plain(String key) {
@@ -104,8 +109,8 @@ final class Texts {
     static String alsoTaken(int more) {
         return switch (more) {
             case 0 -> "";
-            case 1 -> ", and so is 1 more port of this service";
-            default -> ", and so are " + more + " more ports of this service";
+            case 1 -> "; 1 more port of this service is also in use";
+            default -> "; " + more + " more ports of this service are also in use";
         };
     }
 
@@ -155,7 +160,8 @@ final class Texts {
                         + reason.lacking()
                                 .map(family -> ", which has no " + family + " addresses")
                                 .orElse(" of the family that the service needs");
-            case NOT_FOR_NAMESPACE -> "the pool " + pool + " is not for the namespace \"" + service.namespace() + "\"";
+            case NOT_FOR_NAMESPACE ->
+                "the pool " + pool + " does not allow the namespace \"" + service.namespace() + "\"";
             case NOT_SELECTED -> "the serviceSelectors of the pool " + pool + " do not match the service";
             case CONTRADICTION ->
                 "the pool " + pool
@@ -172,7 +178,7 @@ final class Texts {
 
     private static String help(List<PoolReason> pools) {
         if (any(pools, Why.FULL)) {
-            return "Add addresses to a pool, or free one.";
+            return "Add addresses to a pool, or release an assigned IP.";
         }
         if (any(pools, Why.NO_SUCH_FAMILY)) {
             return "Add addresses of that family to a pool.";

@@ -48,13 +48,21 @@ public final class AuthorityCheck {
             return ours.stream()
                     .filter(webhook -> !wanted.isIn(webhook.caBundle()))
                     .findFirst()
-                    .map(webhook -> "ValidatingWebhookConfiguration " + CaBundles.CONFIGURATION + ": webhooks[name="
-                            + webhook.name() + "].clientConfig.caBundle does not name the authority in the Secret "
+                    .map(webhook -> "ValidatingWebhookConfiguration "
+                            + CaBundles.CONFIGURATION
+                            + ": webhooks[name="
+                            + webhook.name()
+                            + "].clientConfig.caBundle does not contain the CA certificate from the Secret "
                             + secret);
         } catch (GeneralSecurityException unusable) {
-            return Optional.of(
-                    "Secret " + secret + ": " + unusable.getMessage() + ", and ValidatingWebhookConfiguration "
-                            + CaBundles.CONFIGURATION + " has the API server call " + host);
+            return Optional.of("Secret "
+                    + secret
+                    + ": "
+                    + unusable.getMessage()
+                    + ", but ValidatingWebhookConfiguration "
+                    + CaBundles.CONFIGURATION
+                    + " directs the API server to "
+                    + host);
         }
     }
 }

@@ -97,8 +97,10 @@ final class CaBundles {
                 .collect(Collectors.joining(", "));
         return others.isEmpty()
                 ? ""
-                : "; it calls " + others
-                        + ", which may belong to another installation: set --webhook-mode=disabled for this one, or remove one";
+                : "; it points to "
+                        + others
+                        + ", which may belong to another installation: set --webhook-mode=disabled for this"
+                        + " installation, or remove one of the two";
     }
 
     private static Map<String, Object> change(String webhook, String bundle) {

@@ -181,7 +181,10 @@ public final class CertificateRotation implements AutoCloseable {
             // authority gets into the bundles.
             case RotationStep.Begin begin -> write(stored, issuer().all(now), begin.problem());
             case RotationStep.RenewServing renew ->
-                write(stored, issuer().serving(renew.old().authority(), now), "its serving certificate expires");
+                write(
+                        stored,
+                        issuer().serving(renew.old().authority(), now),
+                        "the serving certificate is about to expire");
             case RotationStep.RenewAll renew -> renewAll(stored, renew.old(), now);
         };
     }
@@ -193,7 +196,7 @@ public final class CertificateRotation implements AutoCloseable {
         // Until it is in the Secret: other replicas may use that for longer than this one.
         rejected.add(next.authority().certificate());
         trust(List.of(next, old));
-        write(stored, next, "its authority expires");
+        write(stored, next, "the CA certificate is about to expire");
         return next;
     }
 
@@ -208,7 +211,7 @@ public final class CertificateRotation implements AutoCloseable {
                 .addKeyValue(
                         "authorityExpires",
                         WebhookKeys.end(keys.authority().certificate()).toString())
-                .log("wrote the Secret with the webhook's certificate");
+                .log("wrote the webhook certificate Secret");
         return keys;
     }
 
@@ -272,7 +275,7 @@ public final class CertificateRotation implements AutoCloseable {
                     .addKeyValue("event", "waiting")
                     .addKeyValue("secret", secret.toString())
                     .addKeyValue("cause", problem)
-                    .log("cannot set up or renew the webhook's certificate, trying again");
+                    .log("cannot create or renew the webhook certificate, trying again");
         }
     }
 }

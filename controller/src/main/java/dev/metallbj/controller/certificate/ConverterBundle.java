@@ -67,10 +67,11 @@ final class ConverterBundle implements AutoCloseable {
                 LOG.atWarn()
                         .addKeyValue("event", "waiting")
                         .addKeyValue("cause", String.valueOf(failed.getMessage()))
-                        .log(
-                                "BGPPeers cannot be read or written as v1beta1, everything else works: allow get, list, watch and patch of the"
-                                        + " CustomResourceDefinition " + DEFINITION
-                                        + " in the controller's ClusterRole");
+                        .log("BGPPeers cannot be read or written as v1beta1 (nothing else is"
+                                + " affected): allow get, list, watch and patch on the"
+                                + " CustomResourceDefinition "
+                                + DEFINITION
+                                + " in the controller's ClusterRole");
             }
             return false;
         }
@@ -97,7 +98,7 @@ final class ConverterBundle implements AutoCloseable {
                     .addKeyValue("event", "caBundleWritten")
                     .addKeyValue("definition", DEFINITION)
                     .addKeyValue("authorities", wanted.required().size())
-                    .log("updated the CA bundle of the webhook that converts BGPPeers");
+                    .log("updated the CA bundle of the BGPPeer conversion webhook");
         }
         leaveToAppliers();
         return bundle.isPresent();

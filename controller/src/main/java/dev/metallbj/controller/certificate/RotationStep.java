@@ -46,7 +46,8 @@ sealed interface RotationStep {
         try {
             stored = WebhookKeys.read(data, host, now);
         } catch (GeneralSecurityException unusable) {
-            String problem = data.isEmpty() ? "it is empty or absent" : Objects.toString(unusable.getMessage());
+            String problem =
+                    data.isEmpty() ? "the Secret is empty or missing" : Objects.toString(unusable.getMessage());
             return inUse.filter(keys -> holds(keys, host, now))
                     .<RotationStep>map(keys -> new Restore(keys, problem))
                     .orElseGet(() -> new Begin(problem));

@@ -32,7 +32,8 @@ final class AnnouncerWatch implements AutoCloseable {
     private static final String SPEAKERS = "app.kubernetes.io/component=speaker";
 
     private static final String WITHOUT =
-            "the node that announces an address first becomes its home, however many addresses it has already";
+            "the first node to announce an IP becomes its home node, regardless of how many IPs that node"
+                    + " already has";
 
     private final Selection<SpeakerPod> speakerPods;
     private final Selection<dev.metallbj.crd.L2Advertisement> allAdvertisements;

@@ -40,10 +40,7 @@ final class AwayReports implements AutoCloseable {
 
     /** Begins to watch; returns at once. */
     void start(WatchRights rights) {
-        rights.whenGranted(
-                states,
-                "the homes of addresses stay as they are, also where other nodes have announced them since",
-                watch::start);
+        rights.whenGranted(states, "home nodes are not updated when other nodes take over their IPs", watch::start);
     }
 
     /** Names of the objects that name any Service. Any thread. */

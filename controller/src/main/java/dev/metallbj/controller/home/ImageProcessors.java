@@ -33,17 +33,20 @@ public record ImageProcessors(List<String> made) {
 
     /** Why no speaker runs on a node with this processor. */
     public String cause(String processor) {
-        return "the image is made for " + String.join(", ", made) + ", and the node "
+        return "the image is built for "
+                + String.join(", ", made)
+                + ", but the node "
                 + (processor.isEmpty()
                         ? "has no label " + PROCESSOR
-                        : "has the processor " + processor + " (label " + PROCESSOR + ")");
+                        : "has the CPU architecture " + processor + " (label " + PROCESSOR + ")");
     }
 
     /** What helps. */
     public String remedy(String processor) {
         return processor.isEmpty()
-                ? "Its kubelet writes the label when it is restarted"
-                : "Build an image on such a node with \"make image\", and set the chart's value image.repository to where it is; if "
-                        + "your nodes have several processors, to where there is one for each";
+                ? "Restart the node's kubelet, which sets the label"
+                : "Build an image on a node of that architecture with \"make image\", push it, and"
+                        + " set the chart value image.repository to its repository; if your nodes have"
+                        + " several architectures, use a multi-architecture image";
     }
 }

@@ -78,8 +78,10 @@ public final class NodesWithoutImage {
         if (!leads || !said.add(node)) {
             return;
         }
-        String message = "No speaker runs on this node, so it announces no address: " + processors.cause(processor)
-                + ". " + processors.remedy(processor);
+        String message = "No speaker runs on this node, so it announces no IPs: "
+                + processors.cause(processor)
+                + ". "
+                + processors.remedy(processor);
         LOG.atWarn()
                 .addKeyValue("event", "noImageForProcessor")
                 .addKeyValue("node", node)

@@ -286,7 +286,7 @@ public final class Leadership {
                 .addKeyValue("event", "leaderAcquired")
                 .addKeyValue("leader", names.identity())
                 .addKeyValue("previous", standingByFor.orElse(""))
-                .log("this controller is the leader now");
+                .log("this controller is now the leader");
         listener.begun(begun, machine.lastWrite());
     }
 

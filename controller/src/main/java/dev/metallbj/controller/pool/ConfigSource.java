@@ -142,7 +142,7 @@ public final class ConfigSource<P extends HasMetadata> {
         metrics.configLoaded();
         if (!complaint.isEmpty()) {
             complaint = "";
-            LOG.atInfo().addKeyValue("event", "configLoaded").log("the pools are valid again");
+            LOG.atInfo().addKeyValue("event", "configLoaded").log("the pool configuration is valid again");
         }
         Map<String, Map<String, String>> labels = needsNamespaces(valid.config()) ? labels() : Map.of();
         if (inForce.filter(valid.config()::equals).isPresent() && labels.equals(labelsInForce)) {
@@ -168,8 +168,8 @@ public final class ConfigSource<P extends HasMetadata> {
                 .addKeyValue("problems", summary)
                 .log(
                         inForce.isPresent()
-                                ? "the pools are invalid, the last valid ones stay in effect"
-                                : "the pools are invalid, no Service is changed until they are corrected");
+                                ? "the pool configuration is invalid; the last valid configuration" + " stays in effect"
+                                : "the pool configuration is invalid; no Service is updated until" + " it is fixed");
     }
 
     /** All pools as last seen, whether they can be used or not; none before they are watched. Any thread. */

@@ -83,9 +83,13 @@ public final class OldConfigMap {
         if (answer == Answer.THERE && last != Answer.THERE) {
             LOG.atWarn()
                     .addKeyValue("event", "configWarning")
-                    .log("there is no IPAddressPool, and the ConfigMap " + namespace + "/" + NAME
-                            + " is a configuration for MetalLB before 0.13, which is no longer read: create an IPAddressPool for each"
-                            + " of its address-pools, and an L2Advertisement or BGPAdvertisement to announce them");
+                    .log("there is no IPAddressPool, and the ConfigMap "
+                            + namespace
+                            + "/"
+                            + NAME
+                            + " uses the configuration format of MetalLB before 0.13, which is not"
+                            + " supported: create an IPAddressPool for each of its address-pools, and an"
+                            + " L2Advertisement or BGPAdvertisement to announce them");
         }
         if (answer != Answer.NONE) {
             last = answer;

@@ -71,7 +71,7 @@ final class Looks {
                 // Whatever it is, Services must not wait for it.
                 decide();
                 if (!term.isOver()) {
-                    LOG.atError().setCause(unexpected).log("cannot check for other controllers");
+                    LOG.atError().setCause(unexpected).log("cannot check for conflicting controllers");
                 }
             }
             timer.accept(pause, this::start);

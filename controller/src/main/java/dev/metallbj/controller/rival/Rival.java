@@ -20,16 +20,20 @@ record Rival(String pod, String deployment, String version, boolean beingDeleted
         String kubectl = "kubectl -n " + namespace;
         return who()
                 + (pod.isEmpty()
-                        ? " is installed in this namespace and handles the same Services. While one of its Pods runs, this controller assigns no addresses. "
-                        : " runs in Pod " + pod
-                                + " and does not know of this one, which assigns no addresses until that Pod has ended. ")
+                        ? " is installed in this namespace and manages the same Services. This"
+                                + " controller assigns no IPs while a Pod of that controller is running. "
+                        : " is running in Pod "
+                                + pod
+                                + " and does not coordinate with this controller. This controller assigns"
+                                + " no IPs until that Pod has terminated. ")
                 + remedy(kubectl, own);
     }
 
     /** The same where nobody may look at Pods, so that nobody waits for one. */
     String warning(String namespace) {
         return who()
-                + " runs in this namespace and assigns addresses to the same Services; the two will undo each other's changes. Stop one: "
+                + " is running in this namespace and assigns IPs to the same Services; the two controllers"
+                + " will overwrite each other's changes. Stop one of them: "
                 + scale("kubectl -n " + namespace);
     }
 
@@ -39,13 +43,17 @@ record Rival(String pod, String deployment, String version, boolean beingDeleted
 
     private String remedy(String kubectl, String own) {
         if (beingDeleted) {
-            return "It is being deleted. If its node is gone for good: " + kubectl + " delete pod/" + pod + " --force";
+            return "The Pod is being deleted. If its node is permanently down, run: "
+                    + kubectl
+                    + " delete pod/"
+                    + pod
+                    + " --force";
         }
         if (deployment.isEmpty()) {
-            return "Delete whatever created it, or the Pod: " + kubectl + " delete pod/" + pod;
+            return "Delete the Pod's owner, or the Pod itself: " + kubectl + " delete pod/" + pod;
         }
         if (deployment.equals(own)) {
-            return "The rollout replaces it: " + kubectl + " rollout status deployment/" + deployment;
+            return "The rollout will replace it: " + kubectl + " rollout status deployment/" + deployment;
         }
         return "Delete it: " + kubectl + " delete deployment/" + deployment + " (or keep it for a rollback: "
                 + scale(kubectl) + ")";

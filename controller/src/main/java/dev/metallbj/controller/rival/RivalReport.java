@@ -51,7 +51,7 @@ final class RivalReport {
         if (running.isEmpty() && !awaited.isEmpty()) {
             LOG.atInfo()
                     .addKeyValue("event", "anotherController")
-                    .log("no other controller is running any more, addresses are assigned from now on");
+                    .log("no conflicting controller is running any more; starting to assign IPs");
         }
         awaited = Set.copyOf(running.keySet());
         Map<Rival, SeenDeployment> deployments = deployments();
@@ -115,7 +115,7 @@ final class RivalReport {
             LOG.atWarn()
                     .addKeyValue("event", "waiting")
                     .addKeyValue("cause", Causes.line(why))
-                    .log("cannot check for other controllers in this namespace, everything else works");
+                    .log("cannot check for conflicting controllers in this namespace; nothing else is" + " affected");
         }
     }
 }

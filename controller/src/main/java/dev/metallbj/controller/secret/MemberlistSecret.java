@@ -128,12 +128,12 @@ public final class MemberlistSecret implements AutoCloseable {
                 .addKeyValue(
                         "owner",
                         owner.map(one -> "deployment/" + names.deployment()).orElse(""))
-                .log("created the Secret that encrypts the speakers' gossip");
+                .log("created the gossip key Secret");
         events.record(
                 ObjectRef.of(owner.orElse(made)),
                 EventRecorder.Type.NORMAL,
                 "MemberlistSecretCreated",
-                "Created the Secret " + names.secret() + ", which encrypts the speakers' gossip");
+                "Created the Secret " + names.secret() + ", which holds the speakers' gossip key");
     }
 
     private void check(Secret secret) {
@@ -143,14 +143,16 @@ public final class MemberlistSecret implements AutoCloseable {
         }
         String wrong = data.containsKey(KEY)
                 ? "its key " + KEY + " is empty, so the speakers do not encrypt their gossip"
-                : "it has no key " + KEY + ", without which the speakers do not start";
-        String right = "set " + KEY
-                + " to the base64 text of 16 random bytes, or delete the Secret and restart the controller, which creates a new one";
+                : "it has no key " + KEY + ", so the speakers cannot start";
+        String right = "set "
+                + KEY
+                + " to 16 random bytes in base64, or delete the Secret and restart the controller to create"
+                + " a new one";
         LOG.atWarn()
                 .addKeyValue("event", "memberlistSecretInvalid")
                 .addKeyValue("secret", names.namespace() + "/" + names.secret())
                 .addKeyValue("problem", wrong)
-                .log("the memberlist Secret has no usable key and is not changed; " + right);
+                .log("the memberlist Secret has no usable key and was left unchanged; " + right);
         events.record(
                 ObjectRef.of(secret),
                 EventRecorder.Type.WARNING,
@@ -182,8 +184,8 @@ public final class MemberlistSecret implements AutoCloseable {
                 .addKeyValue("event", "memberlistSecretWithoutOwner")
                 .addKeyValue("deployment", names.namespace() + "/" + names.deployment())
                 .addKeyValue("cause", cause)
-                .log("the memberlist Secret gets no owner and remains when the installation is removed;"
-                        + " set --deployment to the name of this controller's Deployment");
+                .log("the memberlist Secret has no owner reference and will remain after"
+                        + " uninstallation; set --deployment to the name of this controller's Deployment");
         return Optional.empty();
     }
 

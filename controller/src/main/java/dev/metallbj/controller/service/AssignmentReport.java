@@ -48,7 +48,7 @@ final class AssignmentReport {
                     .addKeyValue("service", service)
                     .addKeyValue("from", change.homeBefore().orElse(""))
                     .addKeyValue("to", change.home().orElse(""))
-                    .log("the addresses of a Service have another home");
+                    .log("the home node of a Service changed");
             return;
         }
         if (!change.write().ingress().isEmpty() && !change.write().ingress().equals(change.before())) {
@@ -80,14 +80,20 @@ final class AssignmentReport {
                         + change.poolBefore()
                                 .map(pool -> " of pool \"" + pool + "\"")
                                 .orElse("");
-        String message = "another controller assigns other addresses to this Service, " + Contests.SIGNS
+        String message = "another controller assigned different IPs to this Service "
+                + Contests.SIGNS
                 + " times within "
-                + Contests.WINDOW.toSeconds() + " s: " + other + " instead of "
+                + Contests.WINDOW.toSeconds()
+                + " s: "
+                + other
+                + " instead of "
                 + change.write().ingress()
                 + change.write().pool().map(pool -> " of pool \"" + pool + "\"").orElse("")
-                + ". Two installations handle the same loadBalancerClass: set another one for one of them (--lb-class, loadBalancerClass in the"
-                + " chart's values), or remove one; kubectl get deployments -A lists them. Until then this one tries again every "
-                + Contests.PAUSE.toSeconds() + " s";
+                + ". Two installations manage the same loadBalancerClass: give one of them a different"
+                + " class (--lb-class, or the chart value loadBalancerClass), or remove one. To find them,"
+                + " run kubectl get deployments -A. Until then, this controller retries every "
+                + Contests.PAUSE.toSeconds()
+                + " s";
         recorder.record(
                 ObjectRef.service(
                         change.service().namespace(), change.service().name(), change.uid(), change.resourceVersion()),
@@ -182,7 +188,7 @@ final class AssignmentReport {
                         .addKeyValue("event", "allocationFailed")
                         .addKeyValue("service", service.toString())
                         .addKeyValue("reason", event.message())
-                        .log("cannot assign an address");
+                        .log("cannot assign an IP");
             default -> {
                 // Events only: they need no operator.
             }

@@ -63,10 +63,16 @@ record HomeAnnotation(
         String shown = value.length() > SHOWN ? value.substring(0, SHOWN) + "..." : value;
         return ServiceEvent.warning(
                 "UnknownHome",
-                "The annotation " + HomeNode.ANNOTATION + " of the Service " + service + " has no effect: \"" + shown
-                        + (home.isPresent() ? "\" is no node of this cluster" : "\" is not the name of a node")
-                        + ". Write a name that kubectl get nodes shows, or nothing (" + HomeNode.ANNOTATION
-                        + "=) to have a node chosen");
+                "The annotation "
+                        + HomeNode.ANNOTATION
+                        + " of the Service "
+                        + service
+                        + " has no effect: \""
+                        + shown
+                        + (home.isPresent() ? "\" is not a node of this cluster" : "\" is not a valid node name")
+                        + ". Set it to a name from kubectl get nodes, or leave it empty ("
+                        + HomeNode.ANNOTATION
+                        + "=) to let the controller choose a node");
     }
 
     /** Leaves it as it is. */

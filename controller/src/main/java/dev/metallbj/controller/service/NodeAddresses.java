@@ -50,7 +50,7 @@ public final class NodeAddresses implements AutoCloseable {
     public void start(WatchRights rights) {
         rights.whenGranted(
                 NODES,
-                "Services may be given addresses that nodes have, and no node is chosen as the home of any",
+                "Services may be assigned IPs that belong to nodes, and the controller chooses no home nodes",
                 () -> informers.start(() -> {
                     read = true;
                     publish();

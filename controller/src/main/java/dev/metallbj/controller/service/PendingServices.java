@@ -27,7 +27,7 @@ final class PendingServices {
     PendingServices(Metrics metrics) {
         pending = metrics.gauge(
                 "metallb_controller_services_pending",
-                "Number of services that have fewer addresses than they ask for, per reason",
+                "Number of services that have fewer IPs than they request, per reason",
                 "reason");
     }
 

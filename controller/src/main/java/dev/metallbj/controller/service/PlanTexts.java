@@ -16,11 +16,13 @@ final class PlanTexts {
     static String noPools(Optional<String> oldConfigMap) {
         return "no available IPs: there is no IPAddressPool. "
                 + oldConfigMap
-                        .map(
-                                name -> "The ConfigMap " + name
-                                        + " is a configuration for MetalLB before 0.13, which is no longer read: create an IPAddressPool for"
-                                        + " each of its address-pools, and an L2Advertisement or BGPAdvertisement to announce them, in the same namespace.")
-                        .orElse("Create one in the namespace of the controller.");
+                        .map(name -> "The ConfigMap "
+                                + name
+                                + " uses the configuration format of MetalLB before 0.13, which is"
+                                + " not supported: create an IPAddressPool for each of its"
+                                + " address-pools, and an L2Advertisement or BGPAdvertisement to"
+                                + " announce them, in the same namespace.")
+                        .orElse("Create one in the controller's namespace.");
     }
 
     static String assigned(Assignment assignment) {
@@ -33,29 +35,31 @@ final class PlanTexts {
     }
 
     static String keptInvalid(Assignment assignment, String problem) {
-        return assigned(assignment) + ", and keeps it because its new request is invalid: " + problem;
+        return assigned(assignment) + "; the service keeps it because its new request is invalid: " + problem;
     }
 
     static String keptPart(Assignment assignment, String problem) {
-        return assigned(assignment) + ", and keeps it although its request cannot be met: " + problem;
+        return assigned(assignment) + "; the service keeps it although its request cannot be met: " + problem;
     }
 
     static String nodeAddress(IpAddress address, String node) {
-        return address + " is also an address of the node \"" + node
-                + "\", so clients may reach the node instead of the Service. Remove the addresses of nodes from the pool, or request another"
-                + " address";
+        return address
+                + " is also an address of the node \""
+                + node
+                + "\", so clients may reach the node instead of the Service. Remove node addresses from the"
+                + " pool, or request another IP";
     }
 
     /** @param lost what the Service had so far; may be none */
     static String inPlaceOf(List<IpAddress> lost) {
-        return lost.isEmpty() ? "" : ": in place of " + AddressTexts.quoted(lost);
+        return lost.isEmpty() ? "" : ": replaces " + AddressTexts.quoted(lost);
     }
 
     /** @param lost what the Service had so far; may be none */
     static String withLost(String problem, List<IpAddress> lost) {
         return lost.isEmpty()
                 ? problem
-                : problem + (problem.endsWith(".") ? "" : ".") + " Until now it had " + AddressTexts.quoted(lost);
+                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + AddressTexts.quoted(lost);
     }
 
     /** Which addresses a Service needs. */

@@ -76,7 +76,7 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
             try {
                 task.run();
             } catch (RuntimeException unexpected) {
-                LOG.atError().setCause(unexpected).log("unexpected failure on the reconciler's thread");
+                LOG.atError().setCause(unexpected).log("unexpected failure in the reconciler thread");
             }
         };
     }

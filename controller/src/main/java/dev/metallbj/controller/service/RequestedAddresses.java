@@ -60,19 +60,19 @@ sealed interface RequestedAddresses {
     /** What is wrong with a text that is no address, and what would be right. */
     private static String problem(String text) {
         if (text.isEmpty()) {
-            return "an address is missing; write one address, or two separated by a comma";
+            return "an address is missing; specify one address, or two separated by a comma";
         }
         String quoted = CutText.quoted(text);
         Optional<IpAddress> meant = IpAddress.tryParse(ForeignCharacter.replaceAll(text));
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
         if (meant.isPresent() && foreign.isPresent()) {
-            return quoted + " has " + foreign.get() + "; write " + meant.get();
+            return quoted + " has " + foreign.get() + "; use " + meant.get();
         }
         if (text.indexOf('/') >= 0) {
-            return quoted + " has a prefix length; write a single address";
+            return quoted + " has a prefix length; specify a single address";
         }
         if (text.indexOf('%') >= 0) {
-            return quoted + " has a zone; write the address without it";
+            return quoted + " has a zone; remove the zone";
         }
         if (text.chars().anyMatch(Blanks::isSpace)) {
             return quoted + " contains spaces; separate addresses with a comma";

@@ -139,7 +139,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.pending = new PendingServices(metrics);
         this.passes = metrics.histogram(
                         "metallb_controller_reconcile_duration_seconds",
-                        "Time to process one change of a service or of the configuration, including its effects on other services",
+                        "Time to process one change to a service or to the configuration, including its"
+                                + " effects on other services",
                         PASS_BOUNDS)
                 .series();
     }

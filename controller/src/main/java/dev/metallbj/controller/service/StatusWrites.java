@@ -214,7 +214,7 @@ final class StatusWrites {
                 .addKeyValue("service", service.toString())
                 .addKeyValue("retryInMs", delay.toMillis())
                 .addKeyValue("cause", cause)
-                .log("the API server refused the status of a Service");
+                .log("the API server rejected the status update of a Service");
         retryAfter(delay, service);
     }
 

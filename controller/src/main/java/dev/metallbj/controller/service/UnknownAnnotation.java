@@ -25,7 +25,8 @@ final class UnknownAnnotation {
                 "UnknownAnnotation",
                 "The annotation " + key + " is unknown and has no effect; "
                         + (nearest.isEmpty()
-                                ? "the known ones are " + ServiceAnnotations.PREFIX
+                                ? "the known annotations are "
+                                        + ServiceAnnotations.PREFIX
                                         + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.FOR_USERS)
                                 : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?"));
     }

@@ -73,8 +73,8 @@ final class WatchGap implements Listings.Listener {
             LOG.atInfo()
                     .addKeyValue("event", "servicesMissed")
                     .addKeyValue("count", freed)
-                    .log(
-                            "Services with an address were deleted while the controller could not watch; their addresses are free");
+                    .log("Services with an IP were deleted while the watch was interrupted; their IPs"
+                            + " have been released");
             freed = 0;
         }
     }

@@ -114,7 +114,7 @@ final class Standing {
             LOG.atInfo()
                     .addKeyValue("event", "valuesObjectPruned")
                     .addKeyValue("object", name.toString())
-                    .log("deleted an object that is no longer in the chart's values");
+                    .log("deleted an object that is no longer in the chart values");
         }
         return true;
     }

@@ -69,7 +69,7 @@ final class ValuesDocument {
         try {
             return MAPPER.readTree(text);
         } catch (JsonProcessingException malformed) {
-            throw new Unreadable(KEY + " is not JSON: " + malformed.getOriginalMessage());
+            throw new Unreadable(KEY + " is not valid JSON: " + malformed.getOriginalMessage());
         }
     }
 

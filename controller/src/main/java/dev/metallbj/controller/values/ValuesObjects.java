@@ -136,7 +136,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         try {
             ConfigMap map = source.get(namespace + "/" + name)
                     .orElseThrow(() -> new ValuesDocument.Unreadable(
-                            "it does not exist: create it as the chart does, or leave out --objects-configmap"));
+                            "it does not exist: create it (the chart does), or remove --objects-configmap"));
             List<WantedObject> wanted = ValuesDocument.read(requireNonNullElse(map.getData(), Map.of()), namespace);
             Optional<Term> leading = term;
             return leading.isPresent() ? lead(leading.get(), wanted, map) : standBy(wanted);
@@ -161,7 +161,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
                         ObjectRef.of(map),
                         EventRecorder.Type.WARNING,
                         "ValuesRefused",
-                        "Pools or advertisements of the chart's values were refused: " + text);
+                        "Pools or advertisements in the chart values were rejected: " + text);
             }
             waiting(text);
             return false;
@@ -204,6 +204,6 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
                 .addKeyValue("event", "waiting")
                 .addKeyValue("configMap", namespace + "/" + name)
                 .addKeyValue("cause", cause)
-                .log("cannot apply all pools and advertisements of the chart's values, trying again");
+                .log("cannot apply all pools and advertisements from the chart values, trying again");
     }
 }

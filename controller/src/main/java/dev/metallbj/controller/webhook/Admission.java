@@ -76,7 +76,7 @@ public final class Admission {
     private <S> void put(String path, ReviewedKind<S> kind, Decider<S> decider) {
         handlers.put(
                 PREFIX + path,
-                new ReviewHandler(PREFIX + path, kind.name() + " is checked", body -> answer(kind, decider, body)));
+                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> answer(kind, decider, body)));
     }
 
     private static <S> byte[] answer(ReviewedKind<S> kind, Decider<S> decider, InputStream body)

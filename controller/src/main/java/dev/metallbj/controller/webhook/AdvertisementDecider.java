@@ -41,8 +41,9 @@ record AdvertisementDecider(String namespace, StoredObjects stored) implements D
                     .toList();
             return ConfigWarnings.of(advertisement, stored.pools(), others);
         } catch (UnavailableException unavailable) {
-            return List.of(
-                    advertisement.describe() + " was not compared with other objects: " + unavailable.explanation());
+            return List.of(advertisement.describe()
+                    + " was not validated against other objects: "
+                    + unavailable.explanation());
         }
     }
 }

@@ -105,7 +105,7 @@ final class ApiStoredObjects implements StoredObjects {
             throw new UnavailableException(
                     "cannot read the " + what + ": "
                             + (late
-                                    ? "no answer from the API server within " + LIMIT.toSeconds() + " s"
+                                    ? "no response from the API server within " + LIMIT.toSeconds() + " s"
                                     : Causes.line(failed)),
                     failed);
         }

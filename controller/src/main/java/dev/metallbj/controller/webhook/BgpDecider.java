@@ -79,15 +79,16 @@ final class BgpDecider {
                 .toList();
         return users.isEmpty()
                 ? allowed(profile, List.of())
-                : new Decision.Refused(
-                        profile.describe() + " is used by BGPPeer " + ReviewedKind.shortened(String.join(", ", users))
-                                + "; first remove spec.bfdProfile there, or delete the peer");
+                : new Decision.Refused(profile.describe()
+                        + " is used by BGPPeer "
+                        + ReviewedKind.shortened(String.join(", ", users))
+                        + "; first remove spec.bfdProfile from the peer, or delete the peer");
     }
 
     /** Warnings about objects that could not be read would be guesses. */
     private Decision allowed(BgpResource<?> resource, List<String> warnings) {
         return new Decision.Allowed(unavailable
-                .map(why -> List.of(resource.describe() + " was not compared with other objects: " + why))
+                .map(why -> List.of(resource.describe() + " was not validated against other objects: " + why))
                 .orElse(warnings));
     }
 

@@ -82,7 +82,7 @@ public final class Conversion {
         }
         Request request = review.request();
         if (request == null) {
-            throw ReviewedKind.wrong("request", null, "it must hold the objects to convert");
+            throw ReviewedKind.wrong("request", null, "it must contain the objects to convert");
         }
         String uid = request.uid();
         if (uid == null || uid.isBlank()) {

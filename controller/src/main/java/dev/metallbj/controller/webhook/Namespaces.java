@@ -21,8 +21,12 @@ final class Namespaces {
      * @param right the operator's namespace
      */
     static String refusal(String object, String namespace, String right) {
-        return object + ": metadata.namespace \"" + namespace
-                + "\" is not the namespace of the controller, so it would"
-                + " have no effect; create it in the namespace \"" + right + "\"";
+        return object
+                + ": metadata.namespace \""
+                + namespace
+                + "\" is not the controller's namespace, so the object would have no effect; create it in"
+                + " the namespace \""
+                + right
+                + "\"";
     }
 }

@@ -43,7 +43,7 @@ record PoolDecider(
     private static final int MOST_ENTRIES = 10_000;
 
     private static final String REPRIEVE =
-            " after " + ServicePlanner.PATIENCE.toSeconds() + " s, unless another pool has them by then";
+            " after " + ServicePlanner.PATIENCE.toSeconds() + " s, unless another pool contains them by then";
 
     /** Services that are named. */
     private static final int NAMED = 10;
@@ -94,7 +94,7 @@ record PoolDecider(
             Optional<Pool> before = parse(resource(namespace, request.before().get()));
             Optional<Pool> after = config.pool(pool.getMetadata().getName());
             List<Service> concerned = new MovingServices(before, after).concerned(services.get());
-            warnings.addAll(moving(pool.describe() + ": this change takes", "", concerned, config));
+            warnings.addAll(moving(pool.describe() + ": this change removes", "", concerned, config));
         }
         return warnings;
     }
@@ -111,8 +111,11 @@ record PoolDecider(
                 .map(address -> address + " of " + all.get(address))
                 .collect(Collectors.joining(", "));
         String more = inside.size() > NAMED ? " and " + (inside.size() - NAMED) + " more" : "";
-        return Optional.of(" contains addresses of nodes: " + named + more
-                + ". They are assigned only on request or when no other is free; remove them from spec.addresses");
+        return Optional.of(" contains node addresses: "
+                + named
+                + more
+                + ". They are assigned only on request or when no other IP is free; remove them from"
+                + " spec.addresses");
     }
 
     private List<String> deletionWarnings(AdmissionRequest<IPAddressPool.Spec> request) {
@@ -127,13 +130,16 @@ record PoolDecider(
         try {
             return switch (ConfigParser.parse(without(pool, stored.pools()), List.of())) {
                 case ParsedConfig.Valid valid ->
-                    moving(pool.describe() + ": deleting it takes", REPRIEVE, concerned, valid.config());
+                    moving(pool.describe() + ": deleting it removes", REPRIEVE, concerned, valid.config());
                 case ParsedConfig.Invalid invalid ->
                     List.of(pool.describe() + ": deleting it will have no effect until this is corrected: "
                             + Problems.line(invalid.problems().getFirst()));
             };
         } catch (UnavailableException unavailable) {
-            return List.of(pool.describe() + ": up to " + concerned.size() + " Services lose their addresses; "
+            return List.of(pool.describe()
+                    + ": up to "
+                    + concerned.size()
+                    + " Services will lose their IPs; "
                     + unavailable.explanation());
         }
     }
@@ -148,8 +154,12 @@ record PoolDecider(
             return List.of();
         }
         List<String> warnings = new ArrayList<>();
-        warnings.add(change + " addresses from " + moving.size() + (moving.size() == 1 ? " Service" : " Services")
-                + reprieve + "; each gets a new one if a pool has one for it");
+        warnings.add(change
+                + " IPs from "
+                + moving.size()
+                + (moving.size() == 1 ? " Service" : " Services")
+                + reprieve
+                + "; each Service gets a new IP if one is available");
         for (Moving each : moving.subList(0, Math.min(NAMED, moving.size()))) {
             warnings.add("Service " + each.service() + " loses "
                     + each.addresses().stream().map(IpAddress::toString).collect(Collectors.joining(", ")));

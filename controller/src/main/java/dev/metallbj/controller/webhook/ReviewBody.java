@@ -67,15 +67,17 @@ final class ReviewBody {
                                 + " values, or is nested too deeply; make the object smaller");
             }
             throw new BadRequestException(
-                    400, "the body is not JSON" + place(notJson.getLocation()) + "; expected " + wanted);
+                    400, "the body is not valid JSON" + place(notJson.getLocation()) + "; expected " + wanted);
         }
     }
 
     static BadRequestException tooLarge() {
         return new BadRequestException(
                 413,
-                "the body has more than " + (LIMIT >> 20) + " MiB, as much as two objects that etcd would store;"
-                        + " make the object smaller, for example with ranges in place of single addresses");
+                "the body exceeds "
+                        + (LIMIT >> 20)
+                        + " MiB, twice the size of the largest object that etcd stores; make the object smaller,"
+                        + " for example by using ranges instead of single addresses");
     }
 
     /** Reads what is left of a body that is answered with an error, up to {@link #DRAINED} bytes. */
@@ -112,7 +114,7 @@ final class ReviewBody {
             return "a string";
         }
         if (Number.class.isAssignableFrom(type) || type == int.class || type == long.class) {
-            return "a whole number";
+            return "an integer";
         }
         if (type == Boolean.class || type == boolean.class) {
             return "true or false";

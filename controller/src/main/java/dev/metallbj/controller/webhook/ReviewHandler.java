@@ -52,7 +52,7 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
 
     private void checkHead(HttpExchange exchange) throws BadRequestException {
         if (!exchange.getRequestURI().getPath().equals(path)) {
-            throw new BadRequestException(404, "there is nothing at this path; " + purpose + " at " + path);
+            throw new BadRequestException(404, "unknown path; " + purpose + " at " + path);
         }
         if (!exchange.getRequestMethod().equals("POST")) {
             exchange.getResponseHeaders().set("Allow", "POST");

@@ -61,7 +61,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         }
         Request<S> request = review.request();
         if (request == null) {
-            throw wrong("request", null, "it must hold the object to review");
+            throw wrong("request", null, "it must contain the object to review");
         }
         String uid = uid(request.uid());
         checkKind(request.kind());
@@ -69,10 +69,10 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         Optional<Item<S>> object = item("request.object", request.object());
         Optional<Item<S>> before = item("request.oldObject", request.oldObject());
         if (operation != Operation.DELETE && object.isEmpty()) {
-            throw wrong("request.object", null, "it must hold the new " + name);
+            throw wrong("request.object", null, "it must contain the new " + name);
         }
         if (operation == Operation.UPDATE && before.isEmpty()) {
-            throw wrong("request.oldObject", null, "an UPDATE must hold the old " + name);
+            throw wrong("request.oldObject", null, "an UPDATE must contain the old " + name);
         }
         return new AdmissionRequest<>(uid, requireNonNullElse(request.namespace(), ""), operation, object, before);
     }
@@ -121,7 +121,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         }
         Metadata metadata = object.metadata();
         if (metadata == null) {
-            throw wrong(field + ".metadata", null, "it must hold the metadata of the " + name);
+            throw wrong(field + ".metadata", null, "it must contain the metadata of the " + name);
         }
         return Optional.of(new Item<>(
                 nameOf(metadata),
@@ -138,7 +138,12 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
     }
 
     private String wantedKind() {
-        return "this path checks " + MetallbResource.GROUP + "/" + String.join("|", versions) + " " + name
+        return "this path validates "
+                + MetallbResource.GROUP
+                + "/"
+                + String.join("|", versions)
+                + " "
+                + name
                 + "; correct rules or clientConfig.service.path in the ValidatingWebhookConfiguration";
     }
 

@@ -35,7 +35,7 @@ final class WarningTexts {
     }
 
     private static String moreThan(int count) {
-        return "and " + count + " more warnings, which do not fit here";
+        return "and " + count + " more warnings that are not shown";
     }
 
     private static List<String> parts(String text) {

@@ -39,10 +39,10 @@ class RefusalTest {
         assertEquals(
                 "no available IPs: no IP left in the pool \"a\"; "
                         + "no IP left in the pool \"b\", which has no IPv6 addresses; "
-                        + "the pool \"c\" is not for the namespace \"d\"; "
+                        + "the pool \"c\" does not allow the namespace \"d\"; "
                         + "the serviceSelectors of the pool \"d\" do not match the service; "
                         + "the pool \"e\" has autoAssign false. "
-                        + "Add addresses to a pool, or free one.",
+                        + "Add addresses to a pool, or release an assigned IP.",
                 refusal.message());
     }
 
@@ -53,7 +53,7 @@ class RefusalTest {
                         + "To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool.",
                 new Refusal.Exhausted(ME, List.of(new PoolReason("e", Why.ONLY_ON_REQUEST))).message());
         assertEquals(
-                "no available IPs: the pool \"c\" is not for the namespace \"d\". Add a pool that this service may use.",
+                "no available IPs: the pool \"c\" does not allow the namespace \"d\". Add a pool that this service may use.",
                 new Refusal.Exhausted(ME, List.of(new PoolReason("c", Why.NOT_FOR_NAMESPACE))).message());
     }
 
@@ -61,30 +61,30 @@ class RefusalTest {
     void whoIsInTheWayAndWhatDiffersIsSaid() {
         SharingKey cluster = new SharingKey("k", "");
         assertEquals(
-                "192.0.2.1 is not shared: the service that has it lacks metallb.io/allow-shared-ip",
+                "192.0.2.1 is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation",
                 inUse(SharingKey.NONE, cluster));
         assertEquals(
-                "192.0.2.1 is shared under the key \"k\", and this service has no metallb.io/allow-shared-ip",
+                "192.0.2.1 is shared with the sharing key \"k\", but this service has no metallb.io/allow-shared-ip annotation",
                 inUse(cluster, SharingKey.NONE));
         assertEquals(
-                "192.0.2.1 is shared under the key \"k\", and this service has \"q\"",
+                "192.0.2.1 is shared with the sharing key \"k\", but this service has the key \"q\"",
                 inUse(cluster, new SharingKey("q", "")));
         assertEquals(
-                "192.0.2.1 is shared under the key \"k\", and this service has \"k\u00a0\", which only looks the same",
+                "192.0.2.1 is shared with the sharing key \"k\", but this service has the key \"k\u00a0\", which looks the same but contains different characters",
                 inUse(cluster, new SharingKey("k\u00a0", "")));
         assertEquals(
-                "192.0.2.1 is shared under the key \"k\" by services with externalTrafficPolicy Cluster, "
-                        + "and this one has externalTrafficPolicy Local and the selector \"app=a\"",
+                "192.0.2.1 is shared with the sharing key \"k\" by services with externalTrafficPolicy"
+                        + " Cluster, but this service has externalTrafficPolicy Local and the selector \"app=a\"",
                 inUse(cluster, new SharingKey("k", "app=a")));
         assertEquals(
-                "port TCP/80 is already in use on \"192.0.2.1\": by d/other, and so are 4 more ports of this service",
+                "port TCP/80 is already in use on \"192.0.2.1\": by d/other; 4 more ports of this service are also in use",
                 new Refusal.PortInUse(ADDRESS, new ServicePort("TCP", 80), OTHER, 4).message());
     }
 
     @Test
     void aCharacterThatNoPoolHasInItsNameIsNamed() {
         assertEquals(
-                "unknown pool \"to\u2011web\", which has U+2011 (NON-BREAKING HYPHEN) after \"to\", where \"-\" belongs: "
+                "unknown pool \"to\u2011web\", which has U+2011 (NON-BREAKING HYPHEN) after \"to\", instead of \"-\": "
                         + "the only pool is \"to-web\"",
                 new Refusal.UnknownPool("to\u2011web", List.of("to-web")).message());
     }
@@ -92,11 +92,11 @@ class RefusalTest {
     @Test
     void whereRequestedAddressesLieIsSaid() {
         assertEquals(
-                "[\"192.0.2.1\"] is not allowed in config: 192.0.2.1 is in no pool",
+                "[\"192.0.2.1\"] is not allowed in config: 192.0.2.1 is not in any pool",
                 new Refusal.NotInAnyPool(List.of(new Place(ADDRESS, Optional.empty(), false))).message());
         assertEquals(
-                "[\"192.0.2.1\"] is not allowed in config: 192.0.2.1 is in the pool \"p\", "
-                        + "which never assigns it because of avoidBuggyIPs",
+                "[\"192.0.2.1\"] is not allowed in config: 192.0.2.1 is in the pool \"p\", which excludes"
+                        + " it because avoidBuggyIPs is set",
                 new Refusal.NotInAnyPool(List.of(new Place(ADDRESS, Optional.of("p"), true))).message());
         assertEquals(
                 "[\"192.0.2.1\" \"2001:db8::1\"] is not allowed in config: 192.0.2.1 is in the pool \"p\", "
@@ -136,7 +136,7 @@ class RefusalTest {
                 .message();
         assertTrue(message.length() < 1000, message);
         assertTrue(message.startsWith("can't change sharing key for \"d/me\", address also in use by d/s0,d/s1,"));
-        assertTrue(message.contains(" more: 192.0.2.1 is shared under the key \"k😀"), message);
+        assertTrue(message.contains(" more: 192.0.2.1 is shared with the sharing key \"k😀"), message);
         assertTrue(message.contains("😀...\" (200001 characters)"), message);
         assertTrue(new String(message.getBytes(UTF_8), UTF_8).equals(message), "broken text");
     }

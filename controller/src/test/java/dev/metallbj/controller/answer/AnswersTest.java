@@ -54,8 +54,8 @@ class AnswersTest {
     @Test
     void theWorstComesFirst() {
         web();
-        cluster.waiting("mail", "no available IPs. Add addresses to a pool, or free one.", "Exhausted");
-        cluster.waiting("news", "no available IPs. Add addresses to a pool, or free one.", "Exhausted");
+        cluster.waiting("mail", "no available IPs. Add addresses to a pool, or release an assigned IP.", "Exhausted");
+        cluster.waiting("news", "no available IPs. Add addresses to a pool, or release an assigned IP.", "Exhausted");
         Finding finding = new Finding(
                 "rp_filter/b",
                 Level.WARNING,
@@ -68,7 +68,7 @@ class AnswersTest {
         assertTrue(Block.print(status.text(), false).startsWith("""
                 2 Services wait for an address.
                 shop/mail, shop/news: no available IPs.
-                  Add addresses to a pool, or free one.
+                  Add addresses to a pool, or release an assigned IP.
                 Answers are dropped, Node b: rp_filter is 1.
                   Set it to 2.
                 """), () -> Block.print(status.text(), false));

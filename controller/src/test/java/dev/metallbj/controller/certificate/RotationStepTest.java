@@ -59,7 +59,7 @@ class RotationStepTest {
         WebhookKeys keys = issuer.all(START);
         RotationStep.Restore deleted =
                 assertInstanceOf(RotationStep.Restore.class, decide(Map.of(), Optional.of(keys), START));
-        assertEquals("it is empty or absent", deleted.problem());
+        assertEquals("the Secret is empty or missing", deleted.problem());
         assertTrue(deleted.keys().sameAs(keys));
         RotationStep.Restore garbage =
                 assertInstanceOf(RotationStep.Restore.class, decide(Map.of("ca.crt", "x"), Optional.of(keys), START));

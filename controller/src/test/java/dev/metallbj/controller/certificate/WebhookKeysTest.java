@@ -159,11 +159,11 @@ class WebhookKeysTest {
                 with(good, "tls.key", "secret"),
                 now);
         assertProblem(
-                "tls.key: does not belong to the certificate in tls.crt",
+                "tls.key: does not match the certificate in tls.crt",
                 with(good, "tls.key", other.getOrDefault("tls.key", "")),
                 now);
         assertProblem(
-                "ca.key: does not belong to the certificate in ca.crt",
+                "ca.key: does not match the certificate in ca.crt",
                 with(good, "ca.key", other.getOrDefault("ca.key", "")),
                 now);
         Map<String, String> foreignAuthority = with(good, "ca.crt", other.getOrDefault("ca.crt", ""));

@@ -150,11 +150,11 @@ class OverviewTest {
     void whoWaitsSaysWhyAndWhatHelps() {
         cluster.waiting(
                 "web",
-                "no available IPs: no IP left in the pool \"home\". Add addresses to a pool, or free one.",
+                "no available IPs: no IP left in the pool \"home\". Add addresses to a pool, or release an assigned IP.",
                 "Exhausted");
         ServiceRow row = first().services().getFirst();
         assertEquals("no available IPs: no IP left in the pool \"home\".", row.text());
-        assertEquals("Add addresses to a pool, or free one.", row.remedy());
+        assertEquals("Add addresses to a pool, or release an assigned IP.", row.remedy());
         assertEquals("1 Service waits for an address.", first().health().headline());
     }
 

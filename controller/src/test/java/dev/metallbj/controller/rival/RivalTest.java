@@ -19,6 +19,6 @@ class RivalTest {
         String message = new Rival(pod, deployment, "v0.15.2", beingDeleted).message("lb", "ours");
         assertTrue(message.contains(command), message);
         assertTrue(message.contains("MetalLB v0.15.2"), message);
-        assertTrue(message.contains("assigns no addresses"), message);
+        assertTrue(message.contains("assigns no IPs"), message);
     }
 }

@@ -236,7 +236,7 @@ class AllocationRulesTest {
                 new AssignedCondition(
                         true,
                         "Invalid",
-                        "Assigned IP [\"192.0.2.1\"] from the pool \"p\", and keeps it because its new request is invalid: "
+                        "Assigned IP [\"192.0.2.1\"] from the pool \"p\"; the service keeps it because its new request is invalid: "
                                 + "invalid metallb.io/loadBalancerIPs: \"192.0.2.\": \"192.0.2.\" is not an IPv4 or IPv6 address"),
                 web.condition().orElseThrow());
 
@@ -333,7 +333,7 @@ class AllocationRulesTest {
         assertEquals(List.of(), plan(web));
         assertEquals(
                 "no available IPs: no IP left in the pool \"p\", where no IPv6 address is free; "
-                        + "no IP left in the pool \"q\", which has no IPv6 addresses. Add addresses to a pool, or free one.",
+                        + "no IP left in the pool \"q\", which has no IPv6 addresses. Add addresses to a pool, or release an assigned IP.",
                 web.condition().orElseThrow().message());
     }
 

@@ -30,7 +30,7 @@ class AssignmentLoopTest {
     private static final int MANY = 2000;
     private static final int SOME = 200;
     private static final String GREEN = "no available IPs: no IP left in the pool \"green\"";
-    private static final String HELP = ". Add addresses to a pool, or free one.";
+    private static final String HELP = ". Add addresses to a pool, or release an assigned IP.";
 
     private final StoredServices services = new StoredServices();
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
@@ -269,10 +269,10 @@ class AssignmentLoopTest {
         configure();
         settle(1);
 
-        String words =
-                "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config is a configuration for"
-                        + " MetalLB before 0.13, which is no longer read: create an IPAddressPool for each of its address-pools, and an"
-                        + " L2Advertisement or BGPAdvertisement to announce them, in the same namespace.";
+        String words = "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config uses the"
+                + " configuration format of MetalLB before 0.13, which is not supported: create an"
+                + " IPAddressPool for each of its address-pools, and an L2Advertisement or BGPAdvertisement"
+                + " to announce them, in the same namespace.";
         assertEquals(new AssignedCondition(false, "NoPools", words), services.condition(web));
         assertEquals(
                 List.of("web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + words),
@@ -283,7 +283,7 @@ class AssignmentLoopTest {
         on(() -> loop.explainMissingPools(Optional.empty()));
         settle(1);
         assertEquals(
-                "no available IPs: there is no IPAddressPool. Create one in the namespace of the controller.",
+                "no available IPs: there is no IPAddressPool. Create one in the controller's namespace.",
                 services.condition(web).message());
 
         configure(pool("green", "192.0.2.1/32"));

@@ -54,8 +54,8 @@ class KeptAddressesTest {
             assertEquals(1, cluster.takeWrites());
             assertTrue(
                     cluster.takeEvents()
-                            .contains("IPAllocated: Assigned IP [\"192.0.2.11\" \"2001:db8:1::a0\"]: in place of"
-                                    + " [\"2001:db8::a1\"]"),
+                            .contains(
+                                    "IPAllocated: Assigned IP [\"192.0.2.11\" \"2001:db8:1::a0\"]: replaces [\"2001:db8::a1\"]"),
                     "old and new");
             cluster.delete(service);
             pools();
@@ -177,7 +177,7 @@ class KeptAddressesTest {
         assertEquals(List.of("192.0.2.11"), ips());
         String said = cluster.takeEvents().getLast();
         assertTrue(said.startsWith("AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "), said);
-        assertTrue(said.endsWith("Until now it had [\"2001:db8::a1\"]"), said);
+        assertTrue(said.endsWith("It previously had [\"2001:db8::a1\"]"), said);
         cluster.pools(HOME);
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
     }

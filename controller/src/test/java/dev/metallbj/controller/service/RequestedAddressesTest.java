@@ -58,11 +58,11 @@ class RequestedAddressesTest {
             ignoreLeadingAndTrailingWhitespace = false,
             delimiter = '|',
             value = {
-                " |an address is missing; write one address, or two separated by a comma",
-                "192.0.2.7,|an address is missing; write one address, or two separated by a comma",
+                " |an address is missing; specify one address, or two separated by a comma",
+                "192.0.2.7,|an address is missing; specify one address, or two separated by a comma",
                 "192.0.2.7\u00a0192.0.2.8|\"192.0.2.7\u00a0192.0.2.8\" contains spaces; separate addresses with a comma",
-                "192.0.2.\uff17|\"192.0.2.\uff17\" has U+FF17 (FULLWIDTH DIGIT SEVEN) after \"192.0.2.\", where \"7\" belongs; write 192.0.2.7",
-                "192.0.\u200b2.7|\"192.0.\u200b2.7\" has U+200B (ZERO WIDTH SPACE) after \"192.0.\", which is invisible; write 192.0.2.7",
+                "192.0.2.\uff17|\"192.0.2.\uff17\" has U+FF17 (FULLWIDTH DIGIT SEVEN) after \"192.0.2.\", instead of \"7\"; use 192.0.2.7",
+                "192.0.\u200b2.7|\"192.0.\u200b2.7\" has U+200B (ZERO WIDTH SPACE) after \"192.0.\", which is invisible; use 192.0.2.7",
                 "192.0.2.7\u2013192.0.2.9|\"192.0.2.7\u2013192.0.2.9\" is not an IPv4 or IPv6 address",
             })
     void whatIsWrongIsNamed(String text, String problem) {

@@ -100,7 +100,7 @@ class ServiceAnnotationsTest {
     @Test
     void whatIsLikeNoneIsToldWhatThereIs() {
         assertEquals(
-                "The annotation metallb.io/zone is unknown and has no effect; the known ones are metallb.io/address-pool,"
+                "The annotation metallb.io/zone is unknown and has no effect; the known annotations are metallb.io/address-pool,"
                         + " metallb.io/allow-shared-ip, metallb.io/home, metallb.io/loadBalancerIPs",
                 UnknownAnnotation.event("metallb.io/zone").message());
     }

@@ -142,10 +142,9 @@ class ServiceHomesTest {
         look(web);
         look(web);
         assertEquals(
-                List.of(
-                        "s0 UnknownHome: The annotation metallb.io/home of the Service shop/s0 has no effect: \"nod-1\" is no"
-                                + " node of this cluster. Write a name that kubectl get nodes shows, or nothing (metallb.io/home=) to"
-                                + " have a node chosen"),
+                List.of("s0 UnknownHome: The annotation metallb.io/home of the Service shop/s0 has no effect:"
+                        + " \"nod-1\" is not a node of this cluster. Set it to a name from kubectl get nodes, or"
+                        + " leave it empty (metallb.io/home=) to let the controller choose a node"),
                 List.copyOf(events));
         assertEquals(before, node(web), "the home that it has had");
 
@@ -153,7 +152,7 @@ class ServiceHomesTest {
         annotate(web, "metallb.io/home", "Node One!");
         look(web);
         assertEquals(1, events.size());
-        assertTrue(events.element().contains("\"Node One!\" is not the name of a node"), events::toString);
+        assertTrue(events.element().contains("\"Node One!\" is not a valid node name"), events::toString);
         assertEquals(before, node(web));
     }
 

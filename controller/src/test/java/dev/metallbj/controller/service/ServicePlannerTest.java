@@ -176,7 +176,7 @@ class ServicePlannerTest {
         assertEquals(nothing(), given(plan));
         assertEquals(
                 "Failed to allocate IP for \"d/web\": can't change sharing key for \"d/web\", address also in use by d/holder: "
-                        + "192.0.2.0 is not shared: the service that has it lacks metallb.io/allow-shared-ip, and so does this one",
+                        + "192.0.2.0 is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation, and neither does this service",
                 plan.events().getLast().message());
         assertEquals(
                 Optional.of("addressInUse"),
@@ -189,7 +189,7 @@ class ServicePlannerTest {
         planner.plan(svc("holder").view());
         assertEquals(
                 "Failed to allocate IP for \"d/web\": no available IPs: no IP left in the pool \"small\"; "
-                        + "the pool \"closed\" has autoAssign false. Add addresses to a pool, or free one.",
+                        + "the pool \"closed\" has autoAssign false. Add addresses to a pool, or release an assigned IP.",
                 planner.plan(svc("web").view()).events().getFirst().message());
     }
 

@@ -63,7 +63,7 @@ class ValuesDocumentTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             {}                                                                                       | is not an array
-            [{                                                                                       | is not JSON
+            [{                                                                                       | is not valid JSON
             [{"kind": "IPAddressPool", "metadata": {"name": "a"}}]                                   | objects.json[0]: apiVersion ""
             [{"apiVersion": "metallb.io/v1beta1", "kind": "BGPPeer", "metadata": {"name": "a"}}]     | kind "BGPPeer": must be
             [{"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {}}]          | objects.json[0].metadata.name is empty

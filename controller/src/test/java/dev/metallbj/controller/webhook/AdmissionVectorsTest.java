@@ -91,7 +91,7 @@ class AdmissionVectorsTest {
     private static void collect(String id, String name, Webhook.Answer answer, List<String> messages) {
         assertEquals(200, answer.code(), () -> id + ": " + answer);
         if (!answer.allowed()) {
-            String object = name.isEmpty() ? "(without a name): " : Webhook.SYSTEM + "/" + name + ": ";
+            String object = name.isEmpty() ? "(unnamed): " : Webhook.SYSTEM + "/" + name + ": ";
             for (String line : answer.message().split("\n", -1)) {
                 assertTrue(line.contains(object), id + ": " + line);
                 messages.add(line);

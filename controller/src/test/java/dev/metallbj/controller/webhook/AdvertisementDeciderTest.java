@@ -58,8 +58,8 @@ class AdvertisementDeciderTest {
     void onlyTheNamespaceOfTheControllerCounts() {
         Map<String, Object> object = Webhook.object("L2Advertisement", "x", "shop", Map.of());
         assertEquals(
-                "L2Advertisement shop/x: metadata.namespace \"shop\" is not the namespace of the controller, so it would"
-                        + " have no effect; create it in the namespace \"metallb-system\"",
+                "L2Advertisement shop/x: metadata.namespace \"shop\" is not the controller's namespace, so"
+                        + " the object would have no effect; create it in the namespace \"metallb-system\"",
                 webhook.review(ADVERTISEMENTS, "L2Advertisement", object, Optional.empty())
                         .message());
         assertTrue(webhook.review(ADVERTISEMENTS, "L2Advertisement", Optional.empty(), Optional.of(object))
@@ -75,16 +75,17 @@ class AdvertisementDeciderTest {
                 applyFile("gitops/default/l2advertisement.yaml", "default-l2-advertisement")
                         .warnings());
         assertEquals(
-                List.of("L2Advertisement metallb-system/example: nodeSelectors, interfaces have no effect for pool"
-                        + " default-pool, which L2Advertisement default-l2-advertisement announces without limits"),
+                List.of(
+                        "L2Advertisement metallb-system/example: nodeSelectors, interfaces have no effect for pool"
+                                + " default-pool, which L2Advertisement default-l2-advertisement announces without restrictions"),
                 applyFile("gitops/layer2-options/l2advertisement.yaml", "example")
                         .warnings());
         // In the other order.
         webhook.advertisements.remove("default-l2-advertisement");
         assertEquals(
-                List.of(
-                        "L2Advertisement metallb-system/default-l2-advertisement: announces pool default-pool without limits, so"
-                                + " nodeSelectors, interfaces of L2Advertisement example have no effect there"),
+                List.of("L2Advertisement metallb-system/default-l2-advertisement: announces pool default-pool"
+                        + " without restrictions, so nodeSelectors, interfaces of L2Advertisement example have no"
+                        + " effect there"),
                 applyFile("gitops/default/l2advertisement.yaml", "default-l2-advertisement")
                         .warnings());
     }
@@ -100,7 +101,7 @@ class AdvertisementDeciderTest {
         assertTrue(warnings.stream().allMatch(warning -> warning.length() <= 256));
         assertEquals(
                 "L2Advertisement metallb-system/" + "x".repeat(63) + ": interfaces have no effect for pool " + pool
-                        + ", which L2Advertisement " + "d".repeat(63) + " announces without limits",
+                        + ", which L2Advertisement " + "d".repeat(63) + " announces without restrictions",
                 warnings.get(0) + " " + warnings.get(1).substring("... ".length()));
     }
 
@@ -111,8 +112,9 @@ class AdvertisementDeciderTest {
                 .warnings();
         assertEquals(
                 List.of(
-                        "L2Advertisement metallb-system/x: spec.nodeSelectors[0].matchLabels \"kubernetes.io/hostname: *\" matches"
-                                + " any value of the label; in standard Kubernetes that is the operator Exists of matchExpressions",
+                        "L2Advertisement metallb-system/x: spec.nodeSelectors[0].matchLabels"
+                                + " \"kubernetes.io/hostname: *\" matches any value of the label; the standard Kubernetes"
+                                + " equivalent is the Exists operator in matchExpressions",
                         "L2Advertisement metallb-system/x: spec.ipAddressPools[0] \"zzz\" is not an IPAddressPool in this namespace,"
                                 + " so nothing is announced for it"),
                 warnings);
@@ -120,9 +122,9 @@ class AdvertisementDeciderTest {
 
     @Test
     void anApiServerThatDoesNotAnswerIsNoReasonToRefuse() {
-        webhook.outage = "cannot read the L2Advertisements: no answer from the API server within 2 s";
+        webhook.outage = "cannot read the L2Advertisements: no response from the API server within 2 s";
         assertEquals(
-                List.of("L2Advertisement metallb-system/x was not compared with other objects: " + webhook.outage),
+                List.of("L2Advertisement metallb-system/x was not validated against other objects: " + webhook.outage),
                 webhook.advertisement("x", "{}").warnings());
     }
 

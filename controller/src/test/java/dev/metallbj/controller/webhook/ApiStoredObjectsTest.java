@@ -26,7 +26,8 @@ class ApiStoredObjectsTest {
             UnavailableException failure = assertThrows(UnavailableException.class, stored::pools);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
             assertEquals(
-                    "cannot read the IPAddressPools: no answer from the API server within 2 s", failure.explanation());
+                    "cannot read the IPAddressPools: no response from the API server within 2 s",
+                    failure.explanation());
             assertTrue(took.compareTo(Duration.ofSeconds(4)) < 0, took::toString);
         }
     }

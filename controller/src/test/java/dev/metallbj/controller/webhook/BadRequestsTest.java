@@ -87,7 +87,7 @@ class BadRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"/more", "x"})
     void onlyThePathItself(String more) {
-        assertFailure(webhook.post(POOLS + more, good()), 404, "is checked at " + POOLS);
+        assertFailure(webhook.post(POOLS + more, good()), 404, "is validated at " + POOLS);
     }
 
     @ParameterizedTest
@@ -96,8 +96,8 @@ class BadRequestsTest {
             quoteCharacter = '`',
             value = {
                 "``|not a JSON object; expected an AdmissionReview",
-                "hello|the body is not JSON (line 1, column 1); expected an AdmissionReview",
-                "{\"kind\": |the body is not JSON",
+                "hello|the body is not valid JSON (line 1, column 1); expected an AdmissionReview",
+                "{\"kind\": |the body is not valid JSON",
                 "null|kind is missing; must be AdmissionReview",
                 "[]|not a JSON object; expected an AdmissionReview",
                 "\"AdmissionReview\"|not a JSON object; expected an AdmissionReview",
@@ -120,7 +120,7 @@ class BadRequestsTest {
         assertFailure(
                 webhook.send(json().POST(BodyPublishers.ofByteArray(new byte[] {(byte) 0xff, 0, (byte) 0xfe, 7}))),
                 400,
-                "the body is not JSON");
+                "the body is not valid JSON");
         assertFailure(webhook.post(POOLS, "[".repeat(100_000)), 400, "the body is no");
         assertFailure(webhook.post(POOLS, "{\"request\":{\"uid\":".repeat(50_000)), 413, "is nested too deeply");
     }
@@ -136,15 +136,15 @@ class BadRequestsTest {
                 "uid|{\"a\": 1}|request.uid is not a string",
                 "operation|null|request.operation is missing; must be CREATE, UPDATE or DELETE",
                 "operation|\"CONNECT\"|request.operation is \"CONNECT\"; must be CREATE, UPDATE or DELETE",
-                "operation|\"UPDATE\"|request.oldObject is missing; an UPDATE must hold the old IPAddressPool",
-                "kind|null|request.kind is missing; this path checks metallb.io/v1beta1 IPAddressPool",
-                "kind|{\"group\": \"\", \"version\": \"v1\", \"kind\": \"Service\"}|request.kind is \"/v1 Service\"; this path checks metallb.io/v1beta1 IPAddressPool; correct rules or clientConfig.service.path",
+                "operation|\"UPDATE\"|request.oldObject is missing; an UPDATE must contain the old IPAddressPool",
+                "kind|null|request.kind is missing; this path validates metallb.io/v1beta1 IPAddressPool",
+                "kind|{\"group\": \"\", \"version\": \"v1\", \"kind\": \"Service\"}|request.kind is \"/v1 Service\"; this path validates metallb.io/v1beta1 IPAddressPool; correct rules or clientConfig.service.path",
                 "kind|{\"group\": \"metallb.io\", \"version\": \"v1beta1\", \"kind\": \"L2Advertisement\"}|request.kind is \"metallb.io/v1beta1 L2Advertisement\"",
                 "kind|{\"group\": \"metallb.io\", \"version\": \"v1\", \"kind\": \"IPAddressPool\"}|request.kind is \"metallb.io/v1 IPAddressPool\"",
                 "kind|{\"group\": \"example.com\", \"version\": \"v1beta1\", \"kind\": \"IPAddressPool\"}|request.kind is \"example.com/v1beta1 IPAddressPool\"",
-                "object|null|request.object is missing; it must hold the new IPAddressPool",
+                "object|null|request.object is missing; it must contain the new IPAddressPool",
                 "object|{\"metadata\": {}}|request.object.kind is missing",
-                "object|{\"kind\": \"Pod\", \"metadata\": {}}|request.object.kind is \"Pod\"; this path checks",
+                "object|{\"kind\": \"Pod\", \"metadata\": {}}|request.object.kind is \"Pod\"; this path validates ",
                 "object|{\"kind\": \"IPAddressPool\"}|request.object.metadata is missing",
                 "object|{\"kind\": \"IPAddressPool\", \"metadata\": {}, \"spec\": []}|request.object.spec has the wrong type",
                 "object|{\"kind\": \"IPAddressPool\", \"metadata\": {}, \"spec\": {\"addresses\": [\"192.0.2.1/32\", {}]}}|request.object.spec.addresses[1] has the wrong type",
@@ -175,7 +175,7 @@ class BadRequestsTest {
         assertFailure(
                 webhook.send(json().POST(body(Webhook.text(Webhook.review(request)), chunked))),
                 413,
-                "the body has more than 3 MiB, as much as two objects that etcd would store; make the object smaller");
+                "the body exceeds 3 MiB, twice the size of the largest object that etcd stores; make the object smaller");
     }
 
     @ParameterizedTest

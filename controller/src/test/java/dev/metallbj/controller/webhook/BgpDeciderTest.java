@@ -67,7 +67,7 @@ class BgpDeciderTest {
         webhook.outage = "cannot read the bgppeers";
         assertRefused("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("holdTime: 1s")));
         assertEquals(
-                List.of("BGPPeer metallb-system/a was not compared with other objects: " + webhook.outage),
+                List.of("BGPPeer metallb-system/a was not validated against other objects: " + webhook.outage),
                 webhook.bgp(BGPPeer.class, "a", PEER.formatted("")).warnings());
     }
 

@@ -37,8 +37,8 @@ class MovingServicesTest {
         webhook.service("blog", "web", 0, Map.of(), "192.0.2.254");
         assertEquals(
                 List.of(
-                        "IPAddressPool metallb-system/p: this change takes addresses from 2 Services; each gets a new one if"
-                                + " a pool has one for it",
+                        "IPAddressPool metallb-system/p: this change removes IPs from 2 Services; each Service gets"
+                                + " a new IP if one is available",
                         "Service blog/web loses 192.0.2.254",
                         "Service shop/web loses 192.0.2.200"),
                 warnings("{addresses: [192.0.2.0/25]}"));
@@ -107,8 +107,8 @@ class MovingServicesTest {
         assertTrue(answer.allowed());
         assertEquals(
                 List.of(
-                        "IPAddressPool metallb-system/p: deleting it takes addresses from 3 Services after 30 s, unless"
-                                + " another pool has them by then; each gets a new one if a pool has one for it",
+                        "IPAddressPool metallb-system/p: deleting it removes IPs from 3 Services after 30 s, unless"
+                                + " another pool contains them by then; each Service gets a new IP if one is available",
                         "Service shop/a loses 192.0.2.1",
                         "Service shop/b loses 192.0.2.1",
                         "Service shop/c loses 192.0.2.2"),
@@ -135,7 +135,7 @@ class MovingServicesTest {
         }
         List<String> warnings = webhook.deletePool("p").warnings();
         assertEquals(12, warnings.size());
-        assertTrue(warnings.getFirst().contains("takes addresses from 12 Services"), warnings.getFirst());
+        assertTrue(warnings.getFirst().contains("removes IPs from 12 Services"), warnings.getFirst());
         assertEquals(
                 "Service " + namespace + "/00" + "x".repeat(61) + " loses 192.0.2.10, 2001:db8::aaaa:bbbb:cccc:dd00",
                 warnings.get(1));
@@ -184,7 +184,7 @@ class MovingServicesTest {
                     cpuMillis(whole, without, 10_000));
         }
         List<String> warnings = webhook.deletePool("p").warnings();
-        assertTrue(warnings.getFirst().contains("takes addresses from 10000 Services"), warnings::toString);
+        assertTrue(warnings.getFirst().contains("removes IPs from 10000 Services"), warnings::toString);
         assertEquals("and 9990 more Services", warnings.getLast());
     }
 

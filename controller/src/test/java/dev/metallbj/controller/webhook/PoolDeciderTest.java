@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 /** Which pools may be stored, and what is said about them. */
 class PoolDeciderTest {
     private static final String OUTSIDE =
-            "IPAddressPool shop/p: metadata.namespace \"shop\" is not the namespace of the controller, so it would have"
-                    + " no effect; create it in the namespace \"metallb-system\"";
+            "IPAddressPool shop/p: metadata.namespace \"shop\" is not the controller's namespace, so"
+                    + " the object would have no effect; create it in the namespace \"metallb-system\"";
 
     private final Webhook webhook = new Webhook();
 
@@ -39,10 +39,10 @@ class PoolDeciderTest {
                 "{addresses: [rubbish, 192.0.2.9-192.0.2.5, 192.0.2.3-192.0.2.4], serviceAllocation: {namespaces: [x, x]}}");
         assertEquals(
                 List.of(
-                        "IPAddressPool metallb-system/a: spec.addresses[0] \"rubbish\" is neither a CIDR block nor a range; a"
-                                + " block is written like 192.0.2.0/28, a range like 192.0.2.10-192.0.2.20",
-                        "IPAddressPool metallb-system/a: spec.addresses[1] \"192.0.2.9-192.0.2.5\" starts after its end; write"
-                                + " 192.0.2.5-192.0.2.9 if that is meant",
+                        "IPAddressPool metallb-system/a: spec.addresses[0] \"rubbish\" is neither a CIDR block nor"
+                                + " a range; use a block such as 192.0.2.0/28 or a range such as 192.0.2.10-192.0.2.20",
+                        "IPAddressPool metallb-system/a: spec.addresses[1] \"192.0.2.9-192.0.2.5\" starts after its"
+                                + " end; did you mean 192.0.2.5-192.0.2.9?",
                         "IPAddressPool metallb-system/a: spec.serviceAllocation.namespaces[1] \"x\" is listed twice; remove one",
                         "IPAddressPool metallb-system/a: spec.addresses[2] \"192.0.2.3-192.0.2.4\" overlaps \"192.0.2.0/28\""
                                 + " (spec.addresses[0] of IPAddressPool metallb-system/m); an address may be in only one entry of"
@@ -59,9 +59,9 @@ class PoolDeciderTest {
         Answer answer = webhook.pool("home", "{addresses: [192.0.2.0/24]}");
         assertTrue(answer.allowed());
         assertEquals(
-                List.of(
-                        "IPAddressPool metallb-system/home contains addresses of nodes: 192.0.2.11 of node-a, 192.0.2.12 of node-b."
-                                + " They are assigned only on request or when no other is free; remove them from spec.addresses"),
+                List.of("IPAddressPool metallb-system/home contains node addresses: 192.0.2.11 of node-a,"
+                        + " 192.0.2.12 of node-b. They are assigned only on request or when no other IP is free;"
+                        + " remove them from spec.addresses"),
                 answer.warnings());
         assertEquals(
                 List.of(), webhook.pool("home", "{addresses: [192.0.2.64/26]}").warnings());
@@ -181,7 +181,7 @@ class PoolDeciderTest {
     @Test
     void anApiServerThatDoesNotAnswerIsAFailureNotARefusal() {
         assertAllowed(webhook.pool("p", "{addresses: [192.0.2.0/28]}"));
-        webhook.outage = "cannot read the IPAddressPools: no answer from the API server within 2 s";
+        webhook.outage = "cannot read the IPAddressPools: no response from the API server within 2 s";
         Answer answer = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
         assertEquals(500, answer.code());
         assertEquals(webhook.outage, answer.message());
@@ -190,7 +190,7 @@ class PoolDeciderTest {
         Answer deletion = webhook.deletePool("p");
         assertTrue(deletion.allowed());
         assertEquals(
-                List.of("IPAddressPool metallb-system/p: up to 1 Services lose their addresses; " + webhook.outage),
+                List.of("IPAddressPool metallb-system/p: up to 1 Services will lose their IPs; " + webhook.outage),
                 deletion.warnings());
     }
 

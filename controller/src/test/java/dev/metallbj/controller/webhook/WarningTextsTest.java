@@ -43,11 +43,10 @@ class WarningTextsTest {
     void whatDoesNotFitIsCounted() {
         List<String> fitting = WarningTexts.fit(Collections.nCopies(40, "y".repeat(200)));
         assertEquals("y".repeat(200), fitting.get(18));
-        assertEquals("and 20 more warnings, which do not fit here", fitting.getLast());
+        assertEquals("and 20 more warnings that are not shown", fitting.getLast());
         assertEquals(21, fitting.size());
         assertTrue(fitting.stream().mapToInt(String::length).sum() <= 4_096);
-        assertEquals(
-                List.of("and 1 more warnings, which do not fit here"), WarningTexts.fit(List.of("z".repeat(100_000))));
+        assertEquals(List.of("and 1 more warnings that are not shown"), WarningTexts.fit(List.of("z".repeat(100_000))));
     }
 
     @Test

@@ -14,8 +14,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
 /** Timers of BFD as the user wrote them; {@link dev.metallbj.config.bgp.BfdProfile} is the checked form. */
-@JsonClassDescription(
-        "Timers for BFD, which finds a dead path between node and router sooner than BGP does." + " BGPPeers name it.")
+@JsonClassDescription("Defines timers for BFD, which detects a failed path between a node and a router sooner than BGP"
+        + " does. BGPPeers refer to a profile by name.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("bfdprofiles")
@@ -41,7 +41,7 @@ public final class BFDProfile extends BgpResource<BFDProfile.Spec> {
         super(Spec.class);
     }
 
-    @JsonPropertyDescription("The timers.")
+    @JsonPropertyDescription("The BFD settings.")
     public Spec getSpec() {
         return spec();
     }
@@ -49,36 +49,40 @@ public final class BFDProfile extends BgpResource<BFDProfile.Spec> {
     /** What the user wants. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
-            @JsonPropertyDescription("The shortest time between the router's packets, in milliseconds. Without it 300.")
+            @JsonPropertyDescription(
+                    "Minimum interval between packets received from the router, in milliseconds. Defaults" + " to 300.")
             @Min(10)
             @Max(60_000)
             @Nullable
             Long receiveInterval,
 
-            @JsonPropertyDescription("The shortest time between the node's packets, in milliseconds. Without it 300.")
+            @JsonPropertyDescription(
+                    "Minimum interval between packets sent by the node, in milliseconds. Defaults to 300.")
             @Min(10)
             @Max(60_000)
             @Nullable
             Long transmitInterval,
 
             @JsonPropertyDescription(
-                    "Packets missed in a row after which the router takes the node for dead. Without it 3.")
+                    "Number of consecutive missed packets after which the router considers the node down."
+                            + " Defaults to 3.")
             @Min(2)
             @Max(255)
             @Nullable
             Long detectMultiplier,
 
-            @JsonPropertyDescription(
-                    "Accepted, but no echo packets are sent. Not for a peer that gets a pool with IPv6 " + "addresses.")
+            @JsonPropertyDescription("Accepted for compatibility; no echo packets are sent. Not allowed for a peer that"
+                    + " receives routes from a pool with IPv6 addresses.")
             boolean echoMode,
 
-            @JsonPropertyDescription("Accepted, and without effect.") @Min(10) @Max(60_000) @Nullable
+            @JsonPropertyDescription("Accepted for compatibility; has no effect.") @Min(10) @Max(60_000) @Nullable
             Long echoInterval,
 
-            @JsonPropertyDescription("The node sends nothing before the router has.")
+            @JsonPropertyDescription(
+                    "If true, the node sends no BFD packets until it has received one from the router.")
             boolean passiveMode,
 
-            @JsonPropertyDescription("The lowest TTL that is accepted in a multi-hop session. Without it 254.")
+            @JsonPropertyDescription("Minimum TTL accepted in a multi-hop session. Defaults to 254.")
             @Min(1)
             @Max(254)
             @Nullable

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What is announced by BGP, as the user wrote it; {@link dev.metallbj.config.bgp.Advertisement} is the checked form. */
 @JsonClassDescription(
-        "Announces the addresses of pools by BGP, and selects the nodes, routers and Services " + "for that.")
+        "Announces the IPs of pools with BGP, and selects the nodes, routers and Services to which that" + " applies.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("bgpadvertisements")
@@ -33,8 +33,8 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
         super(Spec.class);
     }
 
-    @JsonPropertyDescription("What to announce, from where and to whom. Without it every node announces every pool "
-            + "to every router.")
+    @JsonPropertyDescription("Selects what to announce, from which nodes and to which routers. If omitted, every node"
+            + " announces every pool to every router.")
     public Spec getSpec() {
         return spec();
     }
@@ -46,36 +46,35 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
                     + " || (self.aggregationLength == 32 && self.aggregationLengthV6 == 128)",
             message = "serviceSelectors need aggregationLength 32 and aggregationLengthV6 128")
     public record Spec(
-            @JsonPropertyDescription("Names of the IPAddressPools to announce, in addition to those that match "
-                    + "ipAddressPoolSelectors. Without either, all pools.")
+            @JsonPropertyDescription("Names of the IPAddressPools to announce, in addition to those that match"
+                    + " ipAddressPoolSelectors. If both fields are empty, all pools are announced.")
             List<String> ipAddressPools,
 
-            @JsonPropertyDescription("IPAddressPools to announce, by their labels. One matching selector is enough.")
+            @JsonPropertyDescription(
+                    "Label selectors for the IPAddressPools to announce. A pool must match at least one" + " selector.")
             List<Selector> ipAddressPoolSelectors,
 
-            @JsonPropertyDescription(
-                    "Nodes that announce, by their labels. One matching selector is enough; none means "
-                            + "every node.")
+            @JsonPropertyDescription("Label selectors for the nodes that announce. A node must match at least one"
+                    + " selector. If empty, all nodes match.")
             List<Selector> nodeSelectors,
 
-            @JsonPropertyDescription(
-                    "Services to announce, by their labels. One matching selector is enough; none means "
-                            + "every Service. Not together with aggregation.")
+            @JsonPropertyDescription("Label selectors for the Services to announce. A Service must match at least one"
+                    + " selector. If empty, all Services match. Cannot be combined with aggregation.")
             List<Selector> serviceSelectors,
 
-            @JsonPropertyDescription("Names of the BGPPeers to announce to. None means all.")
+            @JsonPropertyDescription("Names of the BGPPeers to announce to. If empty, all peers are used.")
             List<String> peers,
 
-            @JsonPropertyDescription("Prefix length of IPv4 routes. Not shorter than that of the largest block in each "
-                    + "entry of the pools.")
+            @JsonPropertyDescription("Prefix length of IPv4 routes. Must be at least the prefix length of the largest"
+                    + " block in each pool entry.")
             @Default("32")
             @Min(1)
             @Max(32)
             @Nullable
             Long aggregationLength,
 
-            @JsonPropertyDescription("Prefix length of IPv6 routes. Not shorter than that of the largest block in each "
-                    + "entry of the pools.")
+            @JsonPropertyDescription("Prefix length of IPv6 routes. Must be at least the prefix length of the largest"
+                    + " block in each pool entry.")
             @Default("128")
             @Min(0)
             @Max(128)
@@ -83,15 +82,15 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
             Long aggregationLengthV6,
 
             @JsonPropertyDescription(
-                    "The local preference, sent to iBGP peers only; the higher wins. Without it, or with "
-                            + "0, it is 100.")
+                    "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If"
+                            + " omitted or 0, 100 is sent.")
             @Min(0)
             @Max(Fields.MAX_UINT32)
             @Nullable
             Long localPref,
 
-            @JsonPropertyDescription(
-                    "Communities of the routes: 64512:100, large:64512:1:2, a name from a Community, or "
-                            + "one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown.")
+            @JsonPropertyDescription("Communities to attach to the routes. Each is a value such as 64512:100 or"
+                    + " large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise,"
+                    + " no-peer, blackhole and graceful-shutdown.")
             List<String> communities) {}
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A router as the user wrote it; {@link dev.metallbj.config.bgp.Peer} is the checked form. */
-@JsonClassDescription("A router that the nodes announce addresses to by BGP.")
+@JsonClassDescription("Defines a router to which the nodes announce IPs with BGP.")
 @Group(MetallbResource.GROUP)
 @Version("v1beta2")
 @Plural("bgppeers")
@@ -36,7 +36,7 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
         super(Spec.class);
     }
 
-    @JsonPropertyDescription("The router, and how the nodes talk to it.")
+    @JsonPropertyDescription("The router and the settings of its BGP sessions.")
     public Spec getSpec() {
         return spec();
     }
@@ -56,7 +56,7 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
     /** What the user wants; a text that is left out is empty. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
-            @JsonPropertyDescription("The AS number of the nodes; not 0.")
+            @JsonPropertyDescription("The AS number of the nodes. Must not be 0.")
             @Required
             @Min(0)
             @Max(Fields.MAX_UINT32)
@@ -70,10 +70,12 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             Long peerASN,
 
             @JsonPropertyDescription(
-                    "Takes the AS number from the router: internal accepts that of the nodes, external any" + " other.")
+                    "Accepts the AS number that the router reports: internal requires the same number as"
+                            + " the nodes, and external requires a different one.")
             String dynamicASN,
 
-            @JsonPropertyDescription("Shown to this router instead of myASN, in the session and in the AS path.")
+            @JsonPropertyDescription(
+                    "The AS number to present to this router instead of myASN, in the session and in the" + " AS path.")
             @Min(1)
             @Max(Fields.MAX_UINT32)
             @Nullable
@@ -82,9 +84,8 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             @JsonPropertyDescription("The router's IPv4 or IPv6 address. Set either this or interface.")
             String peerAddress,
 
-            @JsonPropertyDescription(
-                    "The node's interface for an unnumbered session. The router is found by its router "
-                            + "advertisements.")
+            @JsonPropertyDescription("The node's interface for an unnumbered session. The speaker discovers the router"
+                    + " from its router advertisements.")
             @JsonProperty("interface")
             String link,
 
@@ -99,42 +100,44 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             String sourceAddress,
 
             @JsonPropertyDescription(
-                    "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three"
-                            + " times keepaliveTime, or 90s.")
+                    "How long the session stays up without a message from the router: 3s to 65535s, or 0s"
+                            + " for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not"
+                            + " set.")
             String holdTime,
 
-            @JsonPropertyDescription("Time between two keepalives, at most holdTime. Without it a third of holdTime.")
+            @JsonPropertyDescription(
+                    "Interval between keepalive messages. Must not exceed holdTime. Defaults to a third"
+                            + " of holdTime.")
             String keepaliveTime,
 
-            @JsonPropertyDescription("The longest pause between two attempts to connect: whole seconds, 1s to 65535s. "
-                    + "Without it 30s.")
+            @JsonPropertyDescription("Maximum interval between connection attempts, in whole seconds from 1s to 65535s."
+                    + " Defaults to 30s.")
             @ValidationRule(
                     value = "duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535"
                             + " && duration(self).getMilliseconds() % 1000 == 0",
                     message = "connectTime must be whole seconds, 1s to 65535s")
             String connectTime,
 
-            @JsonPropertyDescription("The BGP identifier of the nodes, an IPv4 address. Without it each node takes an "
-                    + "address of its own.")
+            @JsonPropertyDescription(
+                    "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one"
+                            + " of its own addresses.")
             String routerID,
 
-            @JsonPropertyDescription(
-                    "Nodes that connect to this router, by their labels. One matching selector is enough; "
-                            + "none means every node.")
+            @JsonPropertyDescription("Label selectors for the nodes that connect to this router. A node must match at"
+                    + " least one selector. If empty, all nodes match.")
             List<Selector> nodeSelectors,
 
             @JsonPropertyDescription(
-                    "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; "
-                            + "prefer passwordSecret.")
+                    "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this"
+                            + " object, so prefer passwordSecret.")
             String password,
 
-            @JsonPropertyDescription(
-                    "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field"
-                            + " password.")
+            @JsonPropertyDescription("A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5"
+                    + " password. Cannot be combined with the password field.")
             @Nullable
             SecretName passwordSecret,
 
-            @JsonPropertyDescription("Name of a BFDProfile. Without it the session has no BFD.")
+            @JsonPropertyDescription("Name of a BFDProfile. If omitted, the session does not use BFD.")
             String bfdProfile,
 
             @JsonPropertyDescription(
@@ -145,19 +148,20 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
                     message = "enableGracefulRestart cannot be changed; delete the BGPPeer and create it again")
             boolean enableGracefulRestart,
 
-            @JsonPropertyDescription("The router is in another AS and more than one hop away. Selects multi-hop BFD.")
+            @JsonPropertyDescription(
+                    "Set to true if the router is in another AS and more than one hop away. Also selects"
+                            + " multi-hop BFD.")
             boolean ebgpMultiHop,
 
             @JsonPropertyDescription("The node's VRF device that the session and BFD use.")
             String vrf,
 
-            @JsonPropertyDescription(
-                    "Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of "
-                            + "peerAddress.")
+            @JsonPropertyDescription("If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only"
+                    + " routes in the IP family of peerAddress.")
             @Default("false")
             boolean dualStackAddressFamily,
 
-            @JsonPropertyDescription("Deprecated and without effect; see dualStackAddressFamily.") @Default("false")
+            @JsonPropertyDescription("Deprecated and has no effect. Use dualStackAddressFamily.") @Default("false")
             boolean disableMP) {
         /** Without the password. */
         @Override
@@ -171,6 +175,6 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
     public record SecretName(
             @JsonPropertyDescription("The Secret's name.") String name,
 
-            @JsonPropertyDescription("Not used: the Secret must be in the namespace of the BGPPeer.")
+            @JsonPropertyDescription("Ignored. The Secret must be in the same namespace as the BGPPeer.")
             String namespace) {}
 }

@@ -15,8 +15,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
 /** Written by a speaker: the state of one session. The kind is frr-k8s's; what its schema has no field for stands in annotations. */
-@JsonClassDescription(
-        "The state of the BGP session between one node and one router. Written by the speaker " + "on that node.")
+@JsonClassDescription("Reports the state of the BGP session between one node and one router. Written by the speaker on"
+        + " that node.")
 @Group("frrk8s.metallb.io")
 @Version(MetallbResource.VERSION)
 @Plural("bgpsessionstates")
@@ -52,7 +52,7 @@ public final class BGPSessionState extends MetallbResource {
     private @Nullable Status status;
 
     /** Null between the creation of the object and the first write of its status. */
-    @JsonPropertyDescription("The session.")
+    @JsonPropertyDescription("The state of the session.")
     public @Nullable Status getStatus() {
         return status;
     }
@@ -67,17 +67,17 @@ public final class BGPSessionState extends MetallbResource {
     public record Status(
             @JsonPropertyDescription("The node's name.") String node,
 
-            @JsonPropertyDescription("The router: an IPv4 address, an IPv6 address written out with - for :, or the "
-                    + "interface of an unnumbered session.")
+            @JsonPropertyDescription("The router: an IPv4 address, an expanded IPv6 address with hyphens instead of"
+                    + " colons, or the interface of an unnumbered session.")
             String peer,
 
-            @JsonPropertyDescription("The VRF; none means the default one.")
+            @JsonPropertyDescription("The VRF name. Empty means the default VRF.")
             String vrf,
 
-            @JsonPropertyDescription("Idle, Connect, Active, OpenSent, OpenConfirm or Established.")
+            @JsonPropertyDescription("The BGP state: Idle, Connect, Active, OpenSent, OpenConfirm or Established.")
             String bgpStatus,
 
-            @JsonPropertyDescription("Up, Down, or N/A without a BFDProfile.")
+            @JsonPropertyDescription("The BFD state: Up, Down, or N/A if the peer has no BFDProfile.")
             String bfdStatus) {
         public Status {
             node = requireNonNullElse(node, "");

@@ -92,7 +92,10 @@ final class BgpAdvertisementReader {
         }
         if (!spec.serviceSelectors().isEmpty()) {
             fields.refuse(
-                    field, length, "would also cover Services that serviceSelectors leave out; remove one of the two");
+                    field,
+                    length,
+                    "would also cover Services that serviceSelectors exclude; remove either the"
+                            + " aggregation or serviceSelectors");
         }
         for (Pool pool : pools) {
             for (IpRange range : pool.ranges()) {
@@ -119,7 +122,8 @@ final class BgpAdvertisementReader {
             fields.refuse(
                     "spec.communities",
                     "",
-                    "has more than fit into a BGP message; at most 900, a large one counting as three");
+                    "has too many entries for one BGP message; at most 900 are allowed, and a large"
+                            + " community counts as three");
         }
         return values;
     }

@@ -28,8 +28,10 @@ final class Clashes {
         fields.refuse(
                 peer.transport().link().isEmpty() ? "spec.peerAddress" : "spec.interface",
                 peer.transport().router(),
-                "is also the router of BGPPeer " + other.name() + ", with the same port, VRF and source;"
-                        + " remove one, or give them nodeSelectors without a node in common");
+                "is also the router of BGPPeer "
+                        + other.name()
+                        + ", with the same port, VRF and source address; remove one, or give them nodeSelectors"
+                        + " that select different nodes");
     }
 
     /** A pool whose routes get two local preferences. With serviceSelectors that is decided for each Service, by the speaker. */
@@ -73,7 +75,8 @@ final class Clashes {
                 fields.refuse(
                         "spec.bfdProfile",
                         profile.name(),
-                        "has echoMode, which does not go with the IPv6 addresses of IPAddressPool " + pool.name()
+                        "has echoMode, which is incompatible with the IPv6 addresses of IPAddressPool "
+                                + pool.name()
                                 + "; remove echoMode");
                 return;
             }

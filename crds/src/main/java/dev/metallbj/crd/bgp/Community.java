@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 
 /** Names for BGP communities, as the user wrote them. */
-@JsonClassDescription("Names for BGP communities, for use in BGPAdvertisements.")
+@JsonClassDescription("Defines names for BGP communities, for use in BGPAdvertisements.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("communities")
@@ -21,7 +21,7 @@ public final class Community extends BgpResource<Community.Spec> {
         super(Spec.class);
     }
 
-    @JsonPropertyDescription("The names.")
+    @JsonPropertyDescription("The community names to define.")
     public Spec getSpec() {
         return spec();
     }
@@ -29,17 +29,17 @@ public final class Community extends BgpResource<Community.Spec> {
     /** What the user wants. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
-            @JsonPropertyDescription("Each name may be defined once in the namespace.")
+            @JsonPropertyDescription("The named communities. Each name must be unique in the namespace.")
             List<Alias> communities) {}
 
     /** One name. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Alias(
-            @JsonPropertyDescription("What BGPAdvertisements call the community.")
+            @JsonPropertyDescription("The name by which BGPAdvertisements refer to the community.")
             String name,
 
             @JsonPropertyDescription(
-                    "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as "
-                            + "large:64512:1:2.")
+                    "A standard community of two 16-bit numbers, such as 64512:100, or a large community"
+                            + " of three 32-bit numbers, such as large:64512:1:2.")
             String value) {}
 }

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 final class CommunityNames {
     private static final Pattern STANDARD = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
     private static final Pattern LARGE = Pattern.compile("large:(\\d{1,18}):(\\d{1,18}):(\\d{1,18})");
-    private static final String NO_COMMUNITY = "is not a community; write two numbers up to 65535, such as 64512:100,"
-            + " or large: and three up to 4294967295, such as large:64512:1:2";
+    private static final String NO_COMMUNITY =
+            "is not a valid community; use two numbers up to 65535, such as 64512:100, or large: followed"
+                    + " by three numbers up to 4294967295, such as large:64512:1:2";
 
     // RFC 1997, 3765, 7999 and 8326.
     private static final Map<String, CommunityValue> WELL_KNOWN = Map.of(
@@ -66,7 +67,8 @@ final class CommunityNames {
             fields.unresolved(
                     field,
                     text,
-                    "is not defined by a Community in this namespace; define it, or write a value such as 64512:100");
+                    "is not defined by a Community in this namespace; define it, or use a value such as"
+                            + " 64512:100");
         }
         return value;
     }

@@ -71,7 +71,7 @@ final class LenientRecords {
         }
         if (type.equals(Long.class)) {
             boolean whole = json.canConvertToExactIntegral() && json.canConvertToLong();
-            return fits(whole, field, json, "must be a whole number in the field's range, without quotes")
+            return fits(whole, field, json, "must be an integer in the field's range, without quotes")
                     ? json.asLong()
                     : null;
         }
@@ -79,7 +79,7 @@ final class LenientRecords {
     }
 
     private String text(String field, JsonNode json) {
-        return fits(json.isTextual(), field, json, "must be a text; put it in quotes") ? json.asText() : "";
+        return fits(json.isTextual(), field, json, "must be a string; put it in quotes") ? json.asText() : "";
     }
 
     private List<Object> list(Type type, String field, JsonNode json) {
@@ -99,7 +99,7 @@ final class LenientRecords {
     }
 
     private Map<String, String> map(String field, JsonNode json) {
-        fits(json.isObject(), field, json, "must be a map of names to texts");
+        fits(json.isObject(), field, json, "must be a map of strings to strings");
         Map<String, String> entries = new HashMap<>();
         json.properties()
                 .forEach(entry -> entries.put(entry.getKey(), text(field + "." + entry.getKey(), entry.getValue())));

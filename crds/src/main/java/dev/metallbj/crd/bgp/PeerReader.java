@@ -34,14 +34,14 @@ final class PeerReader {
     /** The peer, of use only if there is no problem. */
     Peer read(Map<String, BfdProfile> profiles, Map<String, BgpObjects.PasswordSecret> secrets) {
         if (spec.myASN() == null) {
-            fields.refuse("spec.myASN", "", "is missing; give the AS number of the nodes, such as 64512");
+            fields.refuse("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
         }
         long myAsn = fields.number("spec.myASN", spec.myASN(), 1, Fields.MAX_UINT32, 0);
         if (spec.disableMP()) {
             fields.warn(
                     "spec.disableMP",
                     true,
-                    "is deprecated and has no effect; dualStackAddressFamily decides on the families");
+                    "is deprecated and has no effect; use dualStackAddressFamily to select the IP families");
         }
         return new Peer(
                 resource.name(),
@@ -63,9 +63,10 @@ final class PeerReader {
         if (dynamic.isEmpty()) {
             long asn = fields.number("spec.peerASN", spec.peerASN(), 0, Fields.MAX_UINT32, -1);
             if (!given) {
-                fields.refuse("spec.peerASN", "", "is missing or 0; give the router's AS number, or set dynamicASN");
+                fields.refuse(
+                        "spec.peerASN", "", "is missing or 0; set it to the router's AS number, or set dynamicASN");
             } else if (asn == myAsn && spec.ebgpMultiHop()) {
-                fields.refuse("spec.ebgpMultiHop", true, "is for eBGP, but peerASN equals myASN; remove it");
+                fields.refuse("spec.ebgpMultiHop", true, "applies only to eBGP, but peerASN equals myASN; remove it");
             }
             return new Peer.RemoteAsn.Exactly(asn);
         }
@@ -84,7 +85,7 @@ final class PeerReader {
             fields.refuse(
                     "spec.peerAddress",
                     "",
-                    "is missing; give the router's address, or an interface for an unnumbered session");
+                    "is missing; set it to the router's address, or set interface for an unnumbered session");
         } else if (!spec.peerAddress().isEmpty() && !link.isEmpty()) {
             fields.refuse("spec.interface", link, "is set together with peerAddress; remove one");
         }
@@ -95,7 +96,7 @@ final class PeerReader {
             fields.warn(
                     "spec.sourceAddress",
                     spec.sourceAddress(),
-                    "is not of the family of peerAddress, so no connection can be made from it");
+                    "is not in the same IP family as peerAddress, so the speaker cannot connect from it");
         }
         int port = (int) fields.number("spec.peerPort", spec.peerPort(), 0, MAX_PORT, 0);
         return new Peer.Transport(
@@ -109,7 +110,7 @@ final class PeerReader {
             fields.warn(
                     "spec.routerID",
                     spec.routerID(),
-                    "is ignored; a BGP identifier is an IPv4 address other than 0.0.0.0");
+                    "is ignored; a BGP identifier must be an IPv4 address other than 0.0.0.0");
         }
         return usable;
     }
@@ -120,7 +121,8 @@ final class PeerReader {
             fields.refuse(
                     field,
                     text,
-                    "is not an IP address; write one such as 192.0.2.1, without prefix length, port or zone");
+                    "is not an IP address; use an address such as 192.0.2.1, without a prefix length,"
+                            + " port or zone");
         }
         return address;
     }
@@ -131,7 +133,8 @@ final class PeerReader {
             fields.refuse(
                     field,
                     text,
-                    "is not the name of a network device, which has at most 15 bytes and no blank or slash");
+                    "is not a valid network device name; it must be at most 15 bytes, without whitespace"
+                            + " or slashes");
         }
         return name;
     }
@@ -143,7 +146,7 @@ final class PeerReader {
         }
         secret.ifPresent(name -> fields.refuse(SECRET, name, "is set together with password; remove one"));
         if (bytes(spec.password()) > MAX_PASSWORD_BYTES) {
-            fields.refuse("spec.password", "", "is too long; TCP MD5 takes at most 80 bytes");
+            fields.refuse("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
         }
         return spec.password();
     }
@@ -156,16 +159,18 @@ final class PeerReader {
                     "is not a Secret in this namespace; create it with type " + SECRET_TYPE + " and the key password");
         } else if (!secret.type().equals(SECRET_TYPE)) {
             fields.unresolved(
-                    SECRET,
-                    name,
-                    "is a Secret of type " + secret.type() + "; create it again with type " + SECRET_TYPE);
+                    SECRET, name, "is a Secret of type " + secret.type() + "; recreate it with type " + SECRET_TYPE);
         } else if (secret.password().isEmpty()) {
             fields.unresolved(SECRET, name, "is a Secret without the key password; add it");
         } else if (bytes(secret.password().get()) > MAX_PASSWORD_BYTES) {
-            fields.unresolved(SECRET, name, "holds a password that is too long; TCP MD5 takes at most 80 bytes");
+            fields.unresolved(SECRET, name, "contains a password that is too long; TCP MD5 allows at most 80 bytes");
         } else {
             if (secret.password().get().endsWith("\n")) {
-                fields.warn(SECRET, name, "holds a password that ends in a line break, which the router's hardly does");
+                fields.warn(
+                        SECRET,
+                        name,
+                        "contains a password that ends in a line break, so it probably does not match the"
+                                + " router's password");
             }
             return secret.password().get();
         }

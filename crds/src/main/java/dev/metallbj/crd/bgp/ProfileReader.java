@@ -15,7 +15,8 @@ final class ProfileReader {
             fields.warn(
                     "spec.echoMode",
                     true,
-                    "has no effect; receiveInterval and transmitInterval decide how soon a dead path is found");
+                    "has no effect; receiveInterval and transmitInterval determine how quickly a failed"
+                            + " path is detected");
         }
         return new BfdProfile(
                 resource.name(),

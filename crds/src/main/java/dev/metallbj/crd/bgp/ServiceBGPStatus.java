@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Written by a speaker: the peers that its node announces a Service to. */
-@JsonClassDescription("The routers that one node announces a Service to. Written by the speaker on that " + "node.")
+@JsonClassDescription("Reports the routers to which one node announces a Service. Written by the speaker on that node.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
 @Plural("servicebgpstatuses")
@@ -69,6 +69,7 @@ public final class ServiceBGPStatus extends MetallbResource {
             String serviceNamespace,
 
             @JsonPropertyDescription(
-                    "Names of the BGPPeers that the routes are meant for, whether the session is up or " + "not.")
+                    "Names of the BGPPeers that should receive the routes, whether or not their sessions"
+                            + " are established.")
             List<String> peers) {}
 }

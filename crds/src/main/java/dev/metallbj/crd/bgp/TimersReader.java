@@ -12,7 +12,7 @@ final class TimersReader {
     private static final String KEEPALIVE = "spec.keepaliveTime";
     private static final String CONNECT = "spec.connectTime";
     private static final int MAX_SECONDS = 0xffff;
-    private static final String NO_DURATION = "is not a duration; write a number with a unit, such as 90s or 1m30s";
+    private static final String NO_DURATION = "is not a duration; use a number with a unit, such as 90s or 1m30s";
 
     /** Reading a number takes time by the square of its length. */
     private static final int MAX_TEXT = 64;
@@ -34,12 +34,12 @@ final class TimersReader {
                     ? ""
                     : "is three times keepaliveTime \"" + spec.keepaliveTime() + "\", which ";
             fields.refuse(
-                    HOLD, spec.holdTime(), source + "is out of range; it must be 3s to 65535s, or 0s for no time-out");
+                    HOLD, spec.holdTime(), source + "is out of range; it must be 3s to 65535s, or 0s for no timeout");
         } else if (keepalive.compareTo(hold) > 0) {
             fields.refuse(
                     KEEPALIVE,
                     spec.keepaliveTime(),
-                    "is longer than holdTime, " + hold.toSeconds() + "s; a third of that is usual");
+                    "is longer than holdTime (" + hold.toSeconds() + "s); a third of holdTime is typical");
         }
         Duration connect = duration(CONNECT, spec.connectTime(), fields).orElse(Peer.Timers.DEFAULT.connect());
         if (connect.toSeconds() < 1 || connect.toSeconds() > MAX_SECONDS || connect.toMillisPart() != 0) {

@@ -45,20 +45,20 @@ class BgpParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    holdTime: 90             | spec.holdTime "90" must be a text
+    holdTime: 90             | spec.holdTime "90" must be a string
     holdTime: "90"           | spec.holdTime "90" is not a duration
-    peerPort: "179"          | spec.peerPort "179" must be a whole number
-    localASN: 1.10           | spec.localASN "1.1" must be a whole number
+    peerPort: "179"          | spec.peerPort "179" must be an integer
+    localASN: 1.10           | spec.localASN "1.1" must be an integer
     ebgpMultiHop: "yes"      | spec.ebgpMultiHop "yes" must be true or false
     nodeSelector: {rack: b}  | spec.nodeSelector is not a known field
     nodeSelectors: {rack: b} | spec.nodeSelectors must be a list
     nodeSelectors: [null]    | spec.nodeSelectors[0] is empty
-    nodeSelectors: [{matchLabels: {rack: 1}}] | spec.nodeSelectors[0].matchLabels.rack "1" must be a text
-    password: 123456         | spec.password must be a text
+    nodeSelectors: [{matchLabels: {rack: 1}}] | spec.nodeSelectors[0].matchLabels.rack "1" must be a string
+    password: 123456         | spec.password must be a string
     passwordSecret: hunter2  | spec.passwordSecret must be a map
     pasword: hunter2         | spec.pasword is not a known field
     bfdProfile: fast         | spec.bfdProfile "fast" is not a valid BFDProfile
-    vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not the name of a network device
+    vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not a valid network device name
     """)
     void aBadPeerKeepsItsLastGoodFormUntilItIsDeleted(String field, String problem) {
         peer("a", 1, "holdTime: 9s");

@@ -105,7 +105,7 @@ final class ManifestFinish {
         property(properties, "kind", "string", "The kind of this object.");
         properties.putObject("metadata").put("type", "object"); // the API server allows no description here
         if (!properties.has("spec")) {
-            property(properties, "spec", "object", "Not used; may be left out.");
+            property(properties, "spec", "object", "Not used. May be omitted.");
         }
         if (!properties.has("status")) {
             property(properties, "status", "object", "Not used.");

@@ -41,7 +41,7 @@ class ManifestsTest {
                 ReferencePage.update(page, ManifestGenerator.generate()),
                 page,
                 "docs/reference/configuration.md is not what the classes in dev.metallbj.crd say; run: make crds");
-        assertTrue(page.contains("| `spec.addresses` | list of texts, required |"), "has tables");
+        assertTrue(page.contains("| `spec.addresses` | list of strings, required |"), "has tables");
     }
 
     @Test

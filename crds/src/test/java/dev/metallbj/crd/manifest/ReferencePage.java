@@ -86,14 +86,14 @@ final class ReferencePage {
             return String.join(", ", values);
         }
         if (schema.has("additionalProperties")) {
-            return "map of text to text";
+            return "map of strings";
         }
         String limits = schema.has("minimum") || schema.has("maximum")
                 ? " " + number(schema, "minimum") + " to " + number(schema, "maximum")
                 : "";
         return switch (schema.path("type").asText()) {
-            case "string" -> "text";
-            case "boolean" -> "`true` or `false`";
+            case "string" -> "string";
+            case "boolean" -> "boolean";
             case "integer" -> "integer" + limits;
             default -> schema.path("type").asText();
         };
@@ -105,7 +105,7 @@ final class ReferencePage {
 
     private static String plural(String type) {
         return switch (type) {
-            case "text" -> "texts";
+            case "string" -> "strings";
             case "object" -> "objects";
             default -> type.replace(SELECTOR, SELECTOR + "s");
         };
@@ -128,7 +128,7 @@ final class ReferencePage {
                     "docs/reference/configuration.md has no place " + mark.strip() + " ... " + END);
         }
         return page.substring(0, begin + mark.length())
-                + "\n| field | type | default | meaning |\n|---|---|---|---|\n"
+                + "\n| Field | Type | Default | Description |\n|---|---|---|---|\n"
                 + String.join("\n", rows)
                 + "\n\n"
                 + page.substring(end);

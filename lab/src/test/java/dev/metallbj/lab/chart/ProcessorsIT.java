@@ -153,7 +153,7 @@ class ProcessorsIT {
             await(() -> "an event: " + events("board"), () -> events("board").size() == 1);
             String event = events("board").getFirst();
             assertTrue(event.startsWith("Warning NoImageForProcessor: "), event);
-            assertTrue(event.contains("made for amd64, arm64, and the node has the processor riscv64"), event);
+            assertTrue(event.contains("built for amd64, arm64, but the node has the CPU architecture riscv64"), event);
             assertTrue(cluster.kubectl("describe", "node", "board").contains("NoImageForProcessor"));
 
             node("board", "s390x");

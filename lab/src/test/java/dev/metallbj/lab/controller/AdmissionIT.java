@@ -87,7 +87,7 @@ class AdmissionIT {
                 "{\"ipAddressPools\": [\"some\"], \"interfaces\": [\"eth0\"]}");
         assertEquals(
                 "L2Advertisement metallb-system/limited: interfaces have no effect for pool some, which L2Advertisement default"
-                        + " announces without limits",
+                        + " announces without restrictions",
                 response.at("/warnings/1").asText());
     }
 

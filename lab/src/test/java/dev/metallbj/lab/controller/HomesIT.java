@@ -130,7 +130,7 @@ class HomesIT {
         await("an event", () -> !complaints().isEmpty());
         assertTrue(complaints()
                 .getFirst()
-                .contains("of the Service " + shop + "/web-0 has no effect: \"nod-1\" is no node"));
+                .contains("of the Service " + shop + "/web-0 has no effect: \"nod-1\" is not a node"));
         await("the home before", () -> home("web-0").startsWith("silent@"));
         assertTrue(revision(home("web-0")) > revision(before));
         String written = cluster.get(shop, "web-0").getMetadata().getResourceVersion();

@@ -41,8 +41,9 @@ class IncompleteInstallationIT {
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
     private static final String NO_DEFINITION =
             "the CustomResourceDefinition ipaddresspools.metallb.io is not installed";
-    private static final String NO_ROLE = "RBAC: the service account metallb-system/metallb-controller may not list"
-            + " services at the cluster scope";
+    private static final String NO_ROLE =
+            "RBAC: the service account metallb-system/metallb-controller is not allowed to list"
+                    + " services at the cluster scope";
 
     @TempDir
     Path folder = Path.of("");
@@ -97,7 +98,7 @@ class IncompleteInstallationIT {
                             .withName("metallb-webhook-cert")
                             .get());
             assertEquals(
-                    "RBAC: the service account metallb-system/metallb-controller may not get secrets in the namespace"
+                    "RBAC: the service account metallb-system/metallb-controller is not allowed to get secrets in the namespace"
                             + " \"metallb-system\"; bind it to a role that allows this (the chart creates all roles with"
                             + " rbac.create=true). Check: kubectl auth can-i get secrets -n metallb-system --as="
                             + ACCOUNT,

@@ -78,7 +78,7 @@ class KeptAddressesIT {
     void aNewPrefixLeavesTheOtherFamilyAlone() {
         cluster.pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124");
         cluster.awaitIps(shop, "web", "192.0.2.11", "2001:db8:1::a0");
-        cluster.awaitEvent(shop, "web", "IPAllocated", "2001:db8:1::a0", "in place of [\"2001:db8::a1\"]");
+        cluster.awaitEvent(shop, "web", "IPAllocated", "2001:db8:1::a0", "replaces [\"2001:db8::a1\"]");
         assertEquals("192.0.2.11,2001:db8:1::a0,2001:db8::a1", history("web"));
     }
 

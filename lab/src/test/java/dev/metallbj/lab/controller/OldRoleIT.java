@@ -113,7 +113,7 @@ class OldRoleIT {
                             controller
                                     .log()
                                     .lines()
-                                    .filter(line -> line.contains("may not watch " + missing))
+                                    .filter(line -> line.contains("is not allowed to watch " + missing))
                                     .count(),
                             () -> missing + ":\n" + controller.log());
                 }

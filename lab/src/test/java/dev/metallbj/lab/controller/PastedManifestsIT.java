@@ -88,8 +88,8 @@ class PastedManifestsIT {
         assertFalse(dash.accepted(), dash::toString);
         assertTrue(
                 dash.body()
-                        .contains("has U+2013 (EN DASH) after \\\"192.0.2.40\\\", where \\\"-\\\" belongs; write"
-                                + " 192.0.2.40-192.0.2.49"),
+                        .contains(
+                                "has U+2013 (EN DASH) after \\\"192.0.2.40\\\", instead of \\\"-\\\"; use 192.0.2.40-192.0.2.49"),
                 dash::toString);
         Answer two = pool("two", "\"192.0.2.80/29, 192.0.2.96/29\"");
         assertFalse(two.accepted(), two::toString);
@@ -104,7 +104,7 @@ class PastedManifestsIT {
                 host.warnings()
                         .getFirst()
                         .contains(
-                                "covers all addresses from 192.0.2.16 to 192.0.2.31; for 192.0.2.21 alone write 192.0.2.21/32"),
+                                "covers all addresses from 192.0.2.16 to 192.0.2.31; for only 192.0.2.21 use 192.0.2.21/32"),
                 host::toString);
 
         cluster.create(shop, "misspelt", annotated("load-balancer-ips", "192.0.2.25"));
@@ -131,7 +131,7 @@ class PastedManifestsIT {
                 .create();
         cluster.create(shop, "early");
         start();
-        String named = "The ConfigMap " + SYSTEM + "/config is a configuration for MetalLB before 0.13";
+        String named = "The ConfigMap " + SYSTEM + "/config uses the configuration format of MetalLB before 0.13";
         cluster.awaitEvent(shop, "early", "Warning AllocationFailed", "there is no IPAddressPool", named);
         cluster.create(shop, "late");
         cluster.awaitEvent(shop, "late", "Warning AllocationFailed", named);

@@ -69,8 +69,8 @@ class PendingIT {
         expect(expected, "full", service -> service, "Exhausted", """
                 no available IPs: no IP left in the pool "green"; \
                 no IP left in the pool "six", which has no IPv4 addresses; \
-                the pool "team" is not for the namespace "%s"; the pool "closed" has autoAssign false. \
-                Add addresses to a pool, or free one.""".formatted(shop));
+                the pool "team" does not allow the namespace "%s"; the pool "closed" has autoAssign false. \
+                Add addresses to a pool, or release an assigned IP.""".formatted(shop));
         expect(
                 expected,
                 "wrong-pool",
@@ -82,28 +82,28 @@ class PendingIT {
                 "not-for-us",
                 annotated("address-pool", "team"),
                 "NotAllowed",
-                "pool team not compatible for ip assignment: its serviceAllocation is not for the namespace \"" + shop
-                        + "\"");
+                "pool team not compatible for ip assignment: its serviceAllocation does not allow the namespace \""
+                        + shop + "\"");
         expect(
                 expected,
                 "outside",
                 annotated("loadBalancerIPs", "203.0.113.9"),
                 "NotAllowed",
-                "[\"203.0.113.9\"] is not allowed in config: 203.0.113.9 is in no pool");
+                "[\"203.0.113.9\"] is not allowed in config: 203.0.113.9 is not in any pool");
         expect(
                 expected,
                 "taken",
                 annotated("loadBalancerIPs", "192.0.2.8"),
                 "AddressInUse",
                 "can't change sharing key for \"" + shop + "/taken\", address also in use by " + shop + "/has-0: "
-                        + "192.0.2.8 is shared under the key \"key-0\", and this service has no metallb.io/allow-shared-ip");
+                        + "192.0.2.8 is shared with the sharing key \"key-0\", but this service has no metallb.io/allow-shared-ip annotation");
         expect(
                 expected,
                 "other-key",
                 both(annotated("loadBalancerIPs", "192.0.2.8"), annotated("allow-shared-ip", "schlüssel")),
                 "AddressInUse",
                 "can't change sharing key for \"" + shop + "/other-key\", address also in use by " + shop + "/has-0: "
-                        + "192.0.2.8 is shared under the key \"key-0\", and this service has \"schlüssel\"");
+                        + "192.0.2.8 is shared with the sharing key \"key-0\", but this service has the key \"schlüssel\"");
         expect(
                 expected,
                 "other-policy",
@@ -112,8 +112,8 @@ class PendingIT {
                         spec(s -> s.withExternalTrafficPolicy("Local").addToSelector("app", "web"))),
                 "AddressInUse",
                 "can't change sharing key for \"" + shop + "/other-policy\", address also in use by " + shop
-                        + "/has-0: 192.0.2.8 is shared under the key \"key-0\" by services with "
-                        + "externalTrafficPolicy Cluster, and this one has externalTrafficPolicy Local and the "
+                        + "/has-0: 192.0.2.8 is shared with the sharing key \"key-0\" by services with "
+                        + "externalTrafficPolicy Cluster, but this service has externalTrafficPolicy Local and the "
                         + "selector \"app=web\"");
         expect(
                 expected,
@@ -135,15 +135,15 @@ class PendingIT {
                 "cidr",
                 annotated("loadBalancerIPs", "192.0.2.9/32"),
                 "Invalid",
-                "invalid metallb.io/loadBalancerIPs: \"192.0.2.9/32\": \"192.0.2.9/32\" has a prefix length; "
-                        + "write a single address");
+                "invalid metallb.io/loadBalancerIPs: \"192.0.2.9/32\": \"192.0.2.9/32\" has a prefix"
+                        + " length; specify a single address");
         expect(
                 expected,
                 "zone",
                 annotated("loadBalancerIPs", "fe80::1%eth0"),
                 "Invalid",
-                "invalid metallb.io/loadBalancerIPs: \"fe80::1%eth0\": \"fe80::1%eth0\" has a zone; "
-                        + "write the address without it");
+                "invalid metallb.io/loadBalancerIPs: \"fe80::1%eth0\": \"fe80::1%eth0\" has a zone; remove"
+                        + " the zone");
         expect(
                 expected,
                 "blanks",

@@ -105,8 +105,8 @@ class RivalsIT {
                 "left",
                 "Warning AnotherController",
                 "MetalLB v0.15.2",
-                "runs in Pod left-5d7f9-x2x4z",
-                "assigns no addresses",
+                "is running in Pod left-5d7f9-x2x4z",
+                "assigns no IPs",
                 "kubectl -n metallb-system delete deployment/left");
         assertEquals("test", cluster.leader(), "of several replicas one waits");
 
@@ -117,7 +117,7 @@ class RivalsIT {
                 .withName("left-5d7f9-x2x4z")
                 .withGracePeriod(60)
                 .delete();
-        cluster.awaitEvent(SYSTEM, "left", "It is being deleted");
+        cluster.awaitEvent(SYSTEM, "left", "The Pod is being deleted");
         assertFalse(controller.leads());
         assertEquals(version, cluster.get(shop, "web").getMetadata().getResourceVersion(), "nothing was written");
 
@@ -205,7 +205,10 @@ class RivalsIT {
         try (Gate gate = new Gate(cluster.server(), Optional.of("old"))) {
             gate.awaitTold("begun");
             cluster.awaitEvent(
-                    SYSTEM, "seen", "the two will undo each other's changes", "scale deployment/seen --replicas=0");
+                    SYSTEM,
+                    "seen",
+                    "the two controllers will overwrite each other's changes",
+                    "scale deployment/seen --replicas=0");
         }
     }
 

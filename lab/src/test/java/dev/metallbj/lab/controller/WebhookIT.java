@@ -115,7 +115,7 @@ class WebhookIT {
         String peer = "myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, bfdProfile: good";
         assertChecked("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
         assertChecked("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
-        assertChecked("Community", "", "communities: [{name: a, value: b}]", "is not a community");
+        assertChecked("Community", "", "communities: [{name: a, value: b}]", "is not a valid community");
         assertChecked("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
         assertRefused("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
         cluster.server()

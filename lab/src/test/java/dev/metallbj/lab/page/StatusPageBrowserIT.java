@@ -136,7 +136,7 @@ class StatusPageBrowserIT {
         stranger.host().namespace().ip("addr", "add", ip + "/32", "dev", "eth0");
         stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
                 stranger.mac(), IpAddress.parse(ip), cluster.lab().client().mac()));
-        awaitText("#problems", ip + " of git/ssh: another machine, MAC " + stranger.mac());
+        awaitText("#problems", ip + " of git/ssh: another host (MAC " + stranger.mac());
     }
 
     @Test

@@ -33,7 +33,7 @@ class AwaitedSecretIT {
                             .withStringData(Map.of("secretkey", "some text for this test"))
                             .build())
                     .create();
-            LogLine on = speaker.awaitLog(line -> line.message().equals("gossip is on"), LIMIT);
+            LogLine on = speaker.awaitLog(line -> line.message().equals("gossip is enabled"), LIMIT);
             assertEquals("true", on.field("encrypted"));
             speaker.awaitReady(LIMIT);
         }

@@ -149,7 +149,7 @@ class GossipProblemsIT {
     private static boolean saysJoined(Program speaker, Node node) {
         return speaker.log().stream()
                 .map(line -> line.text())
-                .anyMatch(line -> line.contains("speaker joined the group")
+                .anyMatch(line -> line.contains("speaker joined the gossip group")
                         && line.contains("\"member\":\"" + node.name() + '"')
                         && line.contains("\"level\":\"info\""));
     }

@@ -104,7 +104,8 @@ class InterfacesIT {
         inside.ip("addr", "add", ip + "/32", "dev", "lo");
         assertTrue(Await.until(PATIENCE, () -> risk("kernel_answers") == 1), () -> Product.log(speaker()));
         LogLine line = speaker().awaitLog(logged -> logged.event().equals("dataPathRisk"), PATIENCE);
-        assertTrue(line.message().contains(ip) && line.message().contains("lo has it"), line.text());
+        assertTrue(
+                line.message().contains(ip) && line.message().contains("the address is assigned to lo"), line.text());
         assertTrue(
                 Await.until(PATIENCE, () -> nodeEvents().stream().anyMatch(event -> event.contains(ip))),
                 () -> "events on the node: " + nodeEvents());

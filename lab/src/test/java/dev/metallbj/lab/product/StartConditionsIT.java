@@ -153,8 +153,8 @@ class StartConditionsIT {
         assertEquals("warn", warning.level().toLowerCase(Locale.ROOT));
         assertTrue(
                 warning.message()
-                        .contains("it was made by another JVM, " + System.getProperty("java.vm.name") + " (" + foreign
-                                + ")"),
+                        .contains("it was created by a different JVM, " + System.getProperty("java.vm.name") + " ("
+                                + foreign + ")"),
                 warning::text);
         assertTrue(warning.field("file").endsWith("aot/controller.aot"), warning::text);
     }

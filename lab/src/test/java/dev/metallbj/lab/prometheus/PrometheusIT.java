@@ -233,11 +233,11 @@ class PrometheusIT {
     void overHttpsEveryRefusalSaysWhatWouldBeRight() throws IOException {
         SecureScrape scrape = new SecureScrape(lab.nodes().getLast());
         assertRefused(401, "send the header \"Authorization: Bearer TOKEN\"", scrape.with(Optional.empty()));
-        assertRefused(401, "does not accept this token", scrape.with(Optional.of("made-up")));
+        assertRefused(401, "rejected this token", scrape.with(Optional.of("made-up")));
         String guest = cluster.serviceAccountToken("guest");
         assertRefused(
                 403,
-                "\"system:serviceaccount:monitoring:guest\" may not get /metrics: bind a ClusterRole",
+                "\"system:serviceaccount:monitoring:guest\" is not allowed to get /metrics: bind the user to a ClusterRole",
                 scrape.with(Optional.of(guest)));
         SecureScrape.Reply allowed = scrape.with(Optional.of(token));
         assertEquals(200, allowed.status(), allowed.body());

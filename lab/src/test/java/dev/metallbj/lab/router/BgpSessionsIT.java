@@ -137,7 +137,7 @@ class BgpSessionsIT {
         frr.start();
         bgp.objects.secret("password", BASIC_AUTH, "first-s3cret");
         bgp.objects.peer(frr, "passwordSecret: {name: password}, " + ONLY_NODE_A);
-        awaitEvent("a password is set here, but the router has none");
+        awaitEvent("the BGPPeer has a password, but the router has none");
         frr.configure("neighbor nodes password second-s3cret");
         awaitEvent("the password probably differs");
         bgp.objects.secret("password", BASIC_AUTH, "second-s3cret");
@@ -148,12 +148,12 @@ class BgpSessionsIT {
     @Test
     void eachObstacleIsNamedWithWhatToChange() {
         peer("myASN: 64512, peerASN: 65001, peerAddress: " + frr.address());
-        awaitEvent("the port " + frr.address() + ":179 is closed");
+        awaitEvent("connection to " + frr.address() + ":179 refused");
         frr.start();
-        awaitEvent("peerASN is 65001, but the router says that its ASN is 64513");
+        awaitEvent("peerASN is 65001, but the router reports ASN 64513");
         peer("myASN: 65002, peerASN: 64513, peerAddress: " + frr.address());
         bgp.awaitText(
-                "the router expects another ASN than 65002",
+                "the router does not expect ASN 65002",
                 () -> bgp.objects.list("BGPSessionState").toString());
         bgp.objects.peer(frr, ONLY_NODE_A);
         awaitRoute();
@@ -171,7 +171,7 @@ class BgpSessionsIT {
         // With an End-of-RIB behind the route too many, BIRD resets the connection before its NOTIFICATION is out.
         bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
         bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
-        awaitEvent("the router takes fewer prefixes than the 2 that this node sends");
+        awaitEvent("the router's prefix limit is lower than the 2 that this node sends");
         bgp.objects.delete("BGPAdvertisement", "more");
         bird.kill();
         bird.start();

@@ -111,7 +111,7 @@ class BgpTrafficIT {
                 })
                 .forEach(seen -> assertTrue(
                         seen.lost() > 0 && seen.outage().compareTo(DETECTION.multipliedBy(3)) < 0, seen::toString));
-        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD found the path dead"), BgpLab.PATIENCE);
+        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD detected a path failure"), BgpLab.PATIENCE);
         node.host().plugIn();
     }
 

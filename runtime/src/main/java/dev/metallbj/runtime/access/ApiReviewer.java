@@ -68,7 +68,7 @@ final class ApiReviewer implements Reviewer {
         try {
             return json.readTree(answer).path("status");
         } catch (JsonProcessingException malformed) {
-            throw new KubernetesClientException("no JSON from " + where, malformed);
+            throw new KubernetesClientException("the response from " + where + " is not JSON", malformed);
         }
     }
 }

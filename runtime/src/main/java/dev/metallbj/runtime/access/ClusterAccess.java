@@ -82,7 +82,8 @@ public final class ClusterAccess implements Access {
                 now,
                 new Decision.Refused(
                         429,
-                        "too many unknown tokens at once: use the same token for every scrape, or try again later")));
+                        "too many unknown tokens are being verified at once: use the same token for every"
+                                + " scrape, or try again later")));
     }
 
     private Decision ask(String token, TokenHash hash, long now) {
@@ -103,8 +104,11 @@ public final class ClusterAccess implements Access {
                         now,
                         new Decision.Refused(
                                 403,
-                                "user \"" + denied.user() + "\" may not get " + path
-                                        + ": bind a ClusterRole to this user that has the rule nonResourceURLs [\""
+                                "user \""
+                                        + denied.user()
+                                        + "\" is not allowed to get "
+                                        + path
+                                        + ": bind the user to a ClusterRole with the rule nonResourceURLs [\""
                                         + path
                                         + "\"], verbs [\"get\"]"));
             case Review.Unknown unknown ->
@@ -113,7 +117,7 @@ public final class ClusterAccess implements Access {
                         now,
                         new Decision.Refused(
                                 401,
-                                "the API server does not accept this token"
+                                "the API server rejected this token"
                                         + (unknown.reason().isEmpty() ? "" : " (" + unknown.reason() + ")")
                                         + ": use an unexpired token of a service account of this cluster"));
         };
@@ -133,12 +137,13 @@ public final class ClusterAccess implements Access {
 
     private synchronized Decision cannotAsk(KubernetesClientException failed, TokenHash hash, long now) {
         String why = Failure.of(failed) == Failure.FORBIDDEN
-                ? "this program may not check tokens with the API server: allow the verb create on tokenreviews (authentication.k8s.io) and"
-                        + " subjectaccessreviews (authorization.k8s.io) in the ClusterRole of its service account"
-                : "the token cannot be checked with the API server now, try again: " + Causes.line(failed);
+                ? "this component is not allowed to verify tokens with the API server: allow the"
+                        + " verb create on tokenreviews (authentication.k8s.io) and subjectaccessreviews"
+                        + " (authorization.k8s.io) in the ClusterRole of its service account"
+                : "cannot verify the token with the API server, try again later: " + Causes.line(failed);
         if (now - lastLine >= QUIET_NANOS) {
             lastLine = now;
-            LOG.atWarn().addKeyValue("cause", Causes.line(failed)).log("a scrape was refused: " + why);
+            LOG.atWarn().addKeyValue("cause", Causes.line(failed)).log("rejected a metrics scrape: " + why);
         }
         return earlier(hash, now, new Decision.Refused(503, why));
     }

@@ -49,7 +49,7 @@ public final class Arguments {
             log.atInfo()
                     .addKeyValue("flag", "--" + flag.name())
                     .addKeyValue("why", flag.why())
-                    .log("flag accepted without effect");
+                    .log("flag is accepted for compatibility but has no effect");
         }
     }
 }

@@ -12,52 +12,60 @@ import java.util.Optional;
 public final class CommonFlags {
 
     public static final Flag<Integer> PORT =
-            Flag.of("port", ValueType.port(), 7472, "TCP port for metrics; 0 disables them.");
+            Flag.of("port", ValueType.port(), 7472, "TCP port of the metrics endpoint. 0 disables it.");
     public static final Flag<LogLevel> LOG_LEVEL =
             Flag.of("log-level", ValueType.oneOf(LogLevel.class), LogLevel.INFO, "Minimum log level.");
     public static final Flag<String> LB_CLASS = Flag.of(
             "lb-class",
             ValueType.text("CLASS"),
             "",
-            "Serve only Services with this spec.loadBalancerClass; empty: only those without a class.");
+            "Manage only Services with this spec.loadBalancerClass. If empty, manage only Services that"
+                    + " have no class.");
     public static final Flag<String> NAMESPACE = Flag.of(
                     "namespace",
                     ValueType.text("NAMESPACE"),
                     "",
-                    "Namespace of the pools and advertisements; empty: that of the service account.")
+                    "Namespace of the pools and advertisements. Defaults to the namespace of the service" + " account.")
             .orElseFrom("METALLB_NAMESPACE");
     public static final Flag<String> POD_NAME = Flag.of(
-                    "pod-name", ValueType.text("NAME"), "", "Name of the Pod this program runs in.")
+                    "pod-name", ValueType.text("NAME"), "", "Name of the Pod that this component runs in.")
             .orElseFrom("METALLB_POD_NAME");
     public static final Flag<Integer> HEALTH_PROBE_PORT = Flag.of(
-            "health-probe-port", ValueType.port(), 17472, "TCP port for /healthz and /readyz; 0 disables them.");
+            "health-probe-port",
+            ValueType.port(),
+            17472,
+            "TCP port of the /healthz and /readyz endpoints. 0 disables them.");
     public static final Flag<Optional<IpAddress>> HEALTH_PROBE_BIND_ADDRESS = Flag.of(
             "health-probe-bind-address",
             ValueType.address(),
             Optional.empty(),
-            "Address on which that port listens, such as 127.0.0.1 if the probes use this host; empty: all addresses.");
+            "IP address that the health endpoints listen on, such as 127.0.0.1 if the probes use that"
+                    + " host. If empty, they listen on all addresses.");
     public static final Flag<TlsVersion> TLS_MIN_VERSION =
             Flag.of("tls-min-version", TlsVersion.TYPE, TlsVersion.TLS13, "Minimum TLS version of the HTTPS ports.");
     public static final Flag<List<String>> TLS_CIPHER_SUITES = Flag.of(
             "tls-cipher-suites",
             ValueType.list("NAMES"),
             List.of(),
-            "IANA names of the TLS 1.2 cipher suites; needs --tls-min-version=VersionTLS12; empty: the JDK's defaults.");
+            "IANA names of the TLS 1.2 cipher suites to allow. Requires --tls-min-version=VersionTLS12."
+                    + " If empty, the JDK defaults apply.");
     public static final Flag<List<String>> TLS_CURVE_PREFERENCES = Flag.of(
             "tls-curve-preferences",
             ValueType.list("NAMES"),
             List.of(),
-            "TLS numbers of the key exchange groups, in order of preference: 29 (X25519), 23, 24, 25 (P-256, P-384, P-521).");
+            "Numeric IDs of the TLS key exchange groups, in order of preference: 29 (X25519), 23 (P-256),"
+                    + " 24 (P-384), 25 (P-521).");
     public static final Flag<String> METRICS_CERT_DIR = Flag.of(
             "metrics-cert-dir",
             ValueType.text("DIR"),
             "",
-            "Directory with tls.crt and tls.key; metrics are then served over HTTPS with this certificate.");
+            "Directory that contains tls.crt and tls.key. If set, metrics are served over HTTPS with this"
+                    + " certificate.");
     public static final Flag<Boolean> METRICS_SECURE = Flag.of(
             "metrics-secure",
             ValueType.bool(),
             false,
-            "Serve metrics over HTTPS, with a self-signed certificate while --metrics-cert-dir has none.");
+            "Serve metrics over HTTPS. A self-signed certificate is used unless --metrics-cert-dir" + " contains one.");
 
     /** All of the above, in the order of {@code --help}. */
     public static final List<Flag<?>> ALL = List.of(
@@ -78,10 +86,11 @@ public final class CommonFlags {
     public static final List<IgnoredFlag> IGNORED = List.of(
             new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler; use JDK Flight Recorder"),
             new IgnoredFlag("host", false, "the ports listen on all addresses"),
-            new IgnoredFlag("bgp-debounce-timeout", false, "changes of routes are sent at once"),
-            new IgnoredFlag("frrk8s-namespace", false, "the speaker speaks BGP itself, without FRR"),
-            new IgnoredFlag("frrk8s-secret-passthrough", true, "the speaker speaks BGP itself, without FRR"),
-            new IgnoredFlag("webhook-http2", true, "the webhook speaks HTTP/1.1"));
+            new IgnoredFlag("bgp-debounce-timeout", false, "route changes are sent immediately"),
+            new IgnoredFlag("frrk8s-namespace", false, "the speaker implements BGP natively and does not use FRR"),
+            new IgnoredFlag(
+                    "frrk8s-secret-passthrough", true, "the speaker implements BGP natively and does not use FRR"),
+            new IgnoredFlag("webhook-http2", true, "the webhook supports only HTTP/1.1"));
 
     /** Where Kubernetes writes the namespace of the Pod's service account. */
     public static final Path SERVICE_ACCOUNT_NAMESPACE =
@@ -109,6 +118,7 @@ public final class CommonFlags {
         } catch (IOException notInACluster) {
             // Falls through: outside a cluster the user has to say it.
         }
-        throw new UsageException("no namespace: set --namespace=NAME or METALLB_NAMESPACE (" + file + " has none)");
+        throw new UsageException(
+                "no namespace: set --namespace=NAME or METALLB_NAMESPACE (none found in " + file + ")");
     }
 }

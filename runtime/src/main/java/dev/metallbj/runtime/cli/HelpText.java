@@ -16,7 +16,7 @@ record HelpText(String program, String summary) {
         }
         text.append("  --help\n        Show this text.\n");
         if (!ignored.isEmpty()) {
-            text.append("\nAccepted without effect:\n");
+            text.append("\nAccepted for compatibility, with no effect:\n");
             for (IgnoredFlag flag : ignored) {
                 text.append("  --")
                         .append(flag.name())

@@ -82,7 +82,11 @@ final class Reading {
         try {
             return requireNonNull(flag.type().reader().apply(text));
         } catch (IllegalArgumentException | ArithmeticException notOne) {
-            throw new UsageException("bad value \"" + text + "\" for " + where + ": must be "
+            throw new UsageException("invalid value \""
+                    + text
+                    + "\" for "
+                    + where
+                    + ": must be "
                     + flag.type().expected());
         }
     }

@@ -16,7 +16,7 @@ record Token(
         int dashes = argument.startsWith("--") ? 2 : argument.startsWith("-") ? 1 : 0;
         String rest = argument.substring(dashes);
         if (dashes == 0 || rest.isEmpty() || rest.startsWith("-") || rest.startsWith("=")) {
-            throw new UsageException("unexpected argument \"" + argument + "\": flags are written as --name=value");
+            throw new UsageException("unexpected argument \"" + argument + "\": flags have the form --name=value");
         }
         int equals = rest.indexOf('=');
         return equals < 0
@@ -37,7 +37,7 @@ record Token(
             return "true";
         }
         if (next == null) {
-            throw new UsageException("flag --" + name + " needs a value: write --" + name + "=value");
+            throw new UsageException("flag --" + name + " needs a value: use --" + name + "=value");
         }
         return next;
     }

@@ -86,7 +86,7 @@ final class HealthListener implements HttpPort.Listener {
             }
         } catch (IOException failed) {
             // Then the kubelet gets no answer and starts the program anew.
-            LOG.atError().setCause(failed).log("the health port no longer answers");
+            LOG.atError().setCause(failed).log("the health port has stopped responding");
         } finally {
             open.cutAll();
         }
@@ -166,7 +166,7 @@ final class HealthListener implements HttpPort.Listener {
             } catch (IOException gone) {
                 cut();
             } catch (RuntimeException unexpected) {
-                LOG.atError().setCause(unexpected).log("a probe cannot be answered");
+                LOG.atError().setCause(unexpected).log("cannot respond to a health probe");
                 cut();
             }
         }

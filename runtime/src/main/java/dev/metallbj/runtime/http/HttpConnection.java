@@ -193,7 +193,7 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
         port.turns().take(client);
         try {
             if (socket.isClosed()) {
-                throw new SocketException("cut off while waiting for others");
+                throw new SocketException("connection closed to make room for other clients");
             }
             handle(exchange);
         } finally {
@@ -222,7 +222,7 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
             LOG.atError()
                     .addKeyValue("path", exchange.path())
                     .setCause(failed.getCause())
-                    .log("a request cannot be answered");
+                    .log("cannot respond to a request");
             throw new IOException(failed);
         }
     }

@@ -61,7 +61,7 @@ final class RequestBody extends InputStream {
         }
         int count = in.read(target, offset, (int) Math.min(length, left));
         if (count < 0) {
-            throw new EOFException("the client went away in the middle of a body");
+            throw new EOFException("the client disconnected in the middle of a body");
         }
         left -= count;
         if (left == 0 && !chunked) {

@@ -98,7 +98,7 @@ record RequestHead(RequestLine line, Headers headers, long length) {
             StringBuilder line = new StringBuilder();
             for (int next = first; next != '\n'; next = in.read()) {
                 if (next < 0) {
-                    throw new EOFException("the client went away in the middle of a request");
+                    throw new EOFException("the client disconnected in the middle of a request");
                 }
                 if (--left < 0) {
                     throw new HttpProblem(431, "the headers must be less than " + (LIMIT >> 10) + " KiB in total");

@@ -43,7 +43,7 @@ final class ResponseBody extends OutputStream {
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
         if (closed || framing == Framing.LENGTH && length > left) {
-            throw new IOException("the response is longer than was said");
+            throw new IOException("the response is longer than its declared length");
         }
         if (length == 0) {
             return;

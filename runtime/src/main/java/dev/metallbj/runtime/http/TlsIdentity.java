@@ -45,7 +45,7 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         PrivateKey read = key(key, own);
         if (!isPair(own, read)) {
             throw new GeneralSecurityException(
-                    key.source() + ": does not belong to the certificate in " + certificates.source());
+                    key.source() + ": does not match the certificate in " + certificates.source());
         }
         return new TlsIdentity(chain, read);
     }

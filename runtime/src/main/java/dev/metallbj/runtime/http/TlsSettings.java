@@ -41,9 +41,13 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         }
         List<String> suites = arguments.get(CommonFlags.TLS_CIPHER_SUITES);
         if (oldest == TlsVersion.TLS13 && !suites.isEmpty()) {
-            throw new UsageException("bad value \"" + String.join(",", suites) + "\" for --"
-                    + CommonFlags.TLS_CIPHER_SUITES.name() + ": the suites of TLS 1.3 are fixed; leave this flag out,"
-                    + " or set --" + CommonFlags.TLS_MIN_VERSION.name() + "=VersionTLS12");
+            throw new UsageException("invalid value \""
+                    + String.join(",", suites)
+                    + "\" for --"
+                    + CommonFlags.TLS_CIPHER_SUITES.name()
+                    + ": TLS 1.3 cipher suites are not configurable; remove this flag, or set --"
+                    + CommonFlags.TLS_MIN_VERSION.name()
+                    + "=VersionTLS12");
         }
         return new TlsSettings(
                 List.copyOf(protocols), suites(suites), groups(arguments.get(CommonFlags.TLS_CURVE_PREFERENCES)));
@@ -69,7 +73,10 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         List<String> suites = new ArrayList<>(TLS13_SUITES);
         for (String name : names) {
             if (!known.contains(name)) {
-                throw new UsageException("bad value \"" + name + "\" for --" + CommonFlags.TLS_CIPHER_SUITES.name()
+                throw new UsageException("invalid value \""
+                        + name
+                        + "\" for --"
+                        + CommonFlags.TLS_CIPHER_SUITES.name()
                         + ": must be IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
             }
             if (!suites.contains(name)) {
@@ -93,8 +100,9 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         if (!missing.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("groups", missing)
-                    .log("this JDK lacks some groups of --" + CommonFlags.TLS_CURVE_PREFERENCES.name()
-                            + "; the others are offered");
+                    .log("this JDK does not support some groups in --"
+                            + CommonFlags.TLS_CURVE_PREFERENCES.name()
+                            + "; only the supported groups are offered");
         }
         return List.copyOf(groups);
     }
@@ -113,8 +121,12 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
     }
 
     private static UsageException badGroup(String value) {
-        return new UsageException("bad value \"" + value + "\" for --" + CommonFlags.TLS_CURVE_PREFERENCES.name()
-                + ": must be 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521), which this JDK supports");
+        return new UsageException("invalid value \""
+                + value
+                + "\" for --"
+                + CommonFlags.TLS_CURVE_PREFERENCES.name()
+                + ": must be one of the groups that this JDK supports: 29 (X25519), 23 (P-256), 24 (P-384)"
+                + " or 25 (P-521)");
     }
 
     private static SSLParameters supported() {

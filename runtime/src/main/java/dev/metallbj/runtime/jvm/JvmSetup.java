@@ -89,9 +89,9 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
         }
         String own = System.getProperty("java.vm.name") + " (" + System.getProperty("java.vm.version") + ")";
         if (maker.isPresent() && !maker.get().equals(own)) {
-            return "it was made by another JVM, " + maker.get() + ", and this is " + own;
+            return "it was created by a different JVM, " + maker.get() + "; this JVM is " + own;
         }
-        return "it is broken, or was made for other flags or other jars; -Xlog:aot in JAVA_OPTS says which";
+        return "it is corrupt, or was created for different flags or jars; add -Xlog:aot to JAVA_OPTS" + " for details";
     }
 
     /** The JVM that has made a cache, as it names itself; empty where the file does not say it. */
@@ -127,7 +127,7 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
             log.atWarn()
                     .addKeyValue("event", "aotCacheIgnored")
                     .addKeyValue("file", ignored.file)
-                    .log("the AOT cache is not used, so the start takes longer: " + ignored.reason);
+                    .log("the AOT cache is not used, so startup takes longer: " + ignored.reason);
         }
     }
 }

@@ -46,9 +46,22 @@ final class Advice {
         String who = user.startsWith(ACCOUNT)
                 ? "the service account " + user.substring(ACCOUNT.length()).replace(':', '/')
                 : "the user " + user;
-        return Optional.of("RBAC: " + who + " may not " + verb + " " + resource + " " + words.group(5)
-                + "; bind it to a role that allows this (the chart creates all roles with rbac.create=true)."
-                + " Check: kubectl auth can-i " + verb + " " + resource + scope(words.group(5)) + " --as=" + user);
+        return Optional.of("RBAC: "
+                + who
+                + " is not allowed to "
+                + verb
+                + " "
+                + resource
+                + " "
+                + words.group(5)
+                + "; bind it to a role that allows this (the chart creates all roles with"
+                + " rbac.create=true). Check: kubectl auth can-i "
+                + verb
+                + " "
+                + resource
+                + scope(words.group(5))
+                + " --as="
+                + user);
     }
 
     private static String scope(String where) {

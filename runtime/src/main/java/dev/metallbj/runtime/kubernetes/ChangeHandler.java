@@ -46,7 +46,7 @@ record ChangeHandler<T extends HasMetadata>(
         try {
             listener.accept(new Change<>(kind, key, object, before));
         } catch (RuntimeException bug) {
-            LOG.atError().setCause(bug).addKeyValue("object", key).log("a change could not be handled");
+            LOG.atError().setCause(bug).addKeyValue("object", key).log("failed to handle a watch event");
         }
     }
 }

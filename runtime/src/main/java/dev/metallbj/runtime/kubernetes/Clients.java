@@ -92,7 +92,7 @@ public final class Clients {
         File first = new File(kubeconfig.split(File.pathSeparator, -1)[0]);
         try {
             if (!first.isFile()) {
-                throw new StartupException("KUBECONFIG=" + kubeconfig + ": there is no file " + first);
+                throw new StartupException("KUBECONFIG=" + kubeconfig + ": the file " + first + " does not exist");
             }
             Config read = Config.fromKubeconfig(first);
             if (read.getCurrentContext() == null) {

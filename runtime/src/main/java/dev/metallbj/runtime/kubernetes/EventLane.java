@@ -47,7 +47,7 @@ final class EventLane implements AutoCloseable {
                                 "object",
                                 event.about().namespace() + "/" + event.about().name())
                         .setCause(unexpected)
-                        .log("unexpected failure while an Event was written");
+                        .log("unexpected failure while writing an Event");
                 listener.ended(false);
             }
         });

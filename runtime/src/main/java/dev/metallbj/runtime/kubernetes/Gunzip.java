@@ -79,7 +79,7 @@ final class Gunzip {
                         state = State.END;
                     }
                 }
-                default -> throw new IOException("gzip: more after its end");
+                default -> throw new IOException("gzip: unexpected data after the end of the stream");
             }
         }
     }
@@ -120,7 +120,7 @@ final class Gunzip {
             throw new IOException("gzip: " + broken.getMessage(), broken);
         }
         if (inflater.needsDictionary()) {
-            throw new IOException("gzip: a preset dictionary");
+            throw new IOException("gzip: preset dictionaries are not supported");
         }
         if (inflater.finished()) {
             state = State.TRAILER;
@@ -131,7 +131,7 @@ final class Gunzip {
         long length = inflater.getBytesWritten();
         inflater.end();
         if (frame.getInt(0) != (int) crc.getValue() || frame.getInt(Integer.BYTES) != (int) length) {
-            throw new IOException("gzip: its check sum does not fit");
+            throw new IOException("gzip: checksum mismatch");
         }
     }
 }

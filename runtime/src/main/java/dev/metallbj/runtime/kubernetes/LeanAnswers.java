@@ -90,7 +90,7 @@ final class LeanAnswers implements Interceptor {
                 bytes += piece.remaining();
             }
             if (bytes > PAGE_LIMIT && askForLess()) {
-                throw new IOException(uri.getPath() + ": a page of more than " + (PAGE_LIMIT >> 20) + " MiB");
+                throw new IOException(uri.getPath() + ": a list page exceeds " + (PAGE_LIMIT >> 20) + " MiB");
             }
             consumer.consume(left, body);
         }
@@ -107,8 +107,13 @@ final class LeanAnswers implements Interceptor {
             LOG.atWarn()
                     .addKeyValue("event", "largeObjects")
                     .addKeyValue("path", path)
-                    .log("a page of " + limit + " objects is larger than " + (PAGE_LIMIT >> 20) + " MiB; requesting "
-                            + smaller + " at a time from now on. Look for unusually large objects");
+                    .log("a list page of "
+                            + limit
+                            + " objects is larger than "
+                            + (PAGE_LIMIT >> 20)
+                            + " MiB; reducing the page size to "
+                            + smaller
+                            + ". Check for unusually large objects");
             return true;
         }
     }

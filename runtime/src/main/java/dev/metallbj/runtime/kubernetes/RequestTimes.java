@@ -56,13 +56,13 @@ public final class RequestTimes implements Interceptor {
     public static void show(KubernetesClient client, Metrics metrics) {
         HistogramFamily durations = metrics.histogram(
                 "metallb_k8s_client_request_duration_seconds",
-                "Time from a request to the API server until its response begins",
+                "Time from sending a request to the API server until its response begins",
                 BOUNDS,
                 "resource",
                 "verb");
         CounterFamily failures = metrics.counter(
                 "metallb_k8s_client_request_failures_total",
-                "Number of failed requests to the API server, not counting missing objects and conflicts",
+                "Number of failed requests to the API server, excluding Not Found and Conflict responses",
                 "reason");
         if (client.getHttpClient() instanceof Interceptor.RequestTags tags) {
             RequestTimes own = tags.getTag(RequestTimes.class);

@@ -67,9 +67,12 @@ public final class WatchRights implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("event", "notAllowed")
                     .addKeyValue("missing", "watch " + words(selection))
-                    .log(
-                            "RBAC: this program's service account may not watch " + words(selection) + ", so " + without
-                                    + ". Bind it to a role that allows this (the chart creates all roles with rbac.create=true)");
+                    .log("RBAC: this component's service account is not allowed to watch "
+                            + words(selection)
+                            + ", so "
+                            + without
+                            + ". Bind it to a role that allows this (the chart creates all roles with"
+                            + " rbac.create=true)");
         }
         after(AGAIN, () -> ask(selection, without, watch, -1));
     }

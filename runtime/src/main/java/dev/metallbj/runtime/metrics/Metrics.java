@@ -57,7 +57,7 @@ public final class Metrics {
         ProcessMeters.bind(ordinary);
         gauge(
                         "metallb_build_info",
-                        "1, labelled with the program, its version and the version of its Java runtime",
+                        "Always 1, labeled with the component, its version and the Java runtime version",
                         "component",
                         "java",
                         "version")

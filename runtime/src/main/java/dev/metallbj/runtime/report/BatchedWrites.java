@@ -265,7 +265,7 @@ public final class BatchedWrites {
                     .addKeyValue("object", refused.getFirst().write().object())
                     .addKeyValue("others", refused.size() - 1)
                     .addKeyValue("cause", cause)
-                    .log("the API server refused the " + what + ", trying again");
+                    .log("the API server rejected the " + what + ", trying again");
         }
     }
 

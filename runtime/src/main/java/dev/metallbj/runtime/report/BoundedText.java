@@ -24,7 +24,7 @@ public final class BoundedText {
         if (Character.isHighSurrogate(text.charAt(end - 1))) {
             end--; // Half a character cannot be sent.
         }
-        return text.substring(0, end) + "... and " + (text.length() - end) + " characters more";
+        return text.substring(0, end) + "... and " + (text.length() - end) + " more characters";
     }
 
     /** Characters of the value of a label. */

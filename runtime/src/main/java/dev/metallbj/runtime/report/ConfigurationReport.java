@@ -78,7 +78,7 @@ public final class ConfigurationReport {
         this.component = component;
         this.owner = machine.owner();
         this.clock = clock;
-        this.writes = new BatchedWrites("state of the configuration", machine, this::due);
+        this.writes = new BatchedWrites("configuration state", machine, this::due);
     }
 
     /** From now on it is this program that writes. */

@@ -122,7 +122,7 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         List<String> lines = new ArrayList<>(
                 some.stream().limit(MOST_SUBJECTS).map(Problem::line).toList());
         if (some.size() > MOST_SUBJECTS) {
-            String more = "the same of " + (some.size() - MOST_SUBJECTS) + " more";
+            String more = (some.size() - MOST_SUBJECTS) + " more with the same problem";
             lines.add(new Problem(first.severity(), kind, "others", more, first.remedy()).line());
         }
         return new Statement(kind, ConditionStatus.TRUE, first.severity().reason, String.join("\n", lines));

@@ -46,11 +46,10 @@ class ClusterAccessTest {
     void eachRefusalSaysWhatWouldBeRight() {
         known.put("guest", new Review.Denied("system:serviceaccount:shop:guest"));
         assertRefused(401, "send the header \"Authorization: Bearer TOKEN\"", Optional.empty());
-        assertRefused(
-                401, "does not accept this token (token is made up): use an unexpired token", Optional.of("other"));
+        assertRefused(401, "rejected this token (token is made up): use an unexpired token", Optional.of("other"));
         assertRefused(
                 403,
-                "user \"system:serviceaccount:shop:guest\" may not get /metrics: bind a ClusterRole to this user that has the rule nonResourceURLs",
+                "user \"system:serviceaccount:shop:guest\" is not allowed to get /metrics: bind the user to a ClusterRole with the rule nonResourceURLs",
                 Optional.of("guest"));
         assertEquals(List.of("other", "guest"), asked, "nothing is asked without a token");
     }
@@ -58,10 +57,10 @@ class ClusterAccessTest {
     @Test
     void aRefusalIsForgottenSoonSoThatRightsGivenAfterwardsCount() {
         known.put("guest", new Review.Denied("guest"));
-        assertRefused(403, "may not", Optional.of("guest"));
+        assertRefused(403, "is not allowed to", Optional.of("guest"));
         known.put("guest", new Review.Granted());
         pass(Duration.ofSeconds(9));
-        assertRefused(403, "may not", Optional.of("guest"));
+        assertRefused(403, "is not allowed to", Optional.of("guest"));
         pass(Duration.ofSeconds(1));
         assertAllowed("guest");
     }
@@ -71,7 +70,7 @@ class ClusterAccessTest {
         assertAllowed("prometheus");
         known.put("prometheus", new Review.Denied("prometheus"));
         pass(Duration.ofSeconds(61));
-        assertRefused(403, "may not", Optional.of("prometheus"));
+        assertRefused(403, "is not allowed to", Optional.of("prometheus"));
     }
 
     @Test
@@ -84,8 +83,8 @@ class ClusterAccessTest {
         }
         assertTrue(asked.size() <= 1 + 540 / 5, "asked again every 5 s at most: " + asked.size());
         pass(Duration.ofSeconds(6));
-        assertRefused(503, "cannot be checked with the API server now, try again", Optional.of("prometheus"));
-        assertRefused(503, "cannot be checked", Optional.of("other"));
+        assertRefused(503, "cannot verify the token with the API server, try again", Optional.of("prometheus"));
+        assertRefused(503, "cannot verify the token", Optional.of("other"));
     }
 
     @Test

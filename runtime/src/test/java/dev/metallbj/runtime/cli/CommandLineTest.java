@@ -61,18 +61,18 @@ class CommandLineTest {
             delimiter = '~',
             value = {
                 "--nosuch=1 ~ unknown flag --nosuch; --help lists all flags",
-                "--port=70000 ~ bad value \"70000\" for --port: must be a number from 0 to 65535",
-                "--port=x ~ bad value \"x\" for --port: must be a number from 0 to 65535",
-                "--port ~ flag --port needs a value: write --port=value",
-                "--log-level=trace ~ bad value \"trace\" for --log-level: must be one of all|debug|info|warn|error|none",
-                "--ignore-exclude-lb=maybe ~ bad value \"maybe\" for --ignore-exclude-lb: must be true or false",
-                "--garp-interval=10 ~ bad value \"10\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
-                "--garp-interval=-1s ~ bad value \"-1s\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
-                "--garp-interval=9999999999h ~ bad value \"9999999999h\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
-                "--tls-min-version=VersionTLS10 ~ bad value \"VersionTLS10\" for --tls-min-version: must be VersionTLS12 or VersionTLS13",
-                "run ~ unexpected argument \"run\": flags are written as --name=value",
-                "--ignore-exclude-lb true ~ unexpected argument \"true\": flags are written as --name=value",
-                "-- ~ unexpected argument \"--\": flags are written as --name=value",
+                "--port=70000 ~ invalid value \"70000\" for --port: must be a number from 0 to 65535",
+                "--port=x ~ invalid value \"x\" for --port: must be a number from 0 to 65535",
+                "--port ~ flag --port needs a value: use --port=value",
+                "--log-level=trace ~ invalid value \"trace\" for --log-level: must be one of all|debug|info|warn|error|none",
+                "--ignore-exclude-lb=maybe ~ invalid value \"maybe\" for --ignore-exclude-lb: must be true or false",
+                "--garp-interval=10 ~ invalid value \"10\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
+                "--garp-interval=-1s ~ invalid value \"-1s\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
+                "--garp-interval=9999999999h ~ invalid value \"9999999999h\" for --garp-interval: must be a duration such as 300ms, 10s or 1m30s",
+                "--tls-min-version=VersionTLS10 ~ invalid value \"VersionTLS10\" for --tls-min-version: must be VersionTLS12 or VersionTLS13",
+                "run ~ unexpected argument \"run\": flags have the form --name=value",
+                "--ignore-exclude-lb true ~ unexpected argument \"true\": flags have the form --name=value",
+                "-- ~ unexpected argument \"--\": flags have the form --name=value",
             })
     void whatIsWrongIsSaidInOneLine(String line, String message) {
         Run run = run(line);
@@ -122,7 +122,7 @@ class CommandLineTest {
         UsageException wrong =
                 assertThrows(UsageException.class, () -> line.parse(List.of(), Map.of("METALLB_ML_BIND_PORT", "no")));
         assertEquals(
-                "bad value \"no\" for environment variable METALLB_ML_BIND_PORT: must be a number from 0 to 65535",
+                "invalid value \"no\" for environment variable METALLB_ML_BIND_PORT: must be a number from 0 to 65535",
                 wrong.getMessage());
     }
 
@@ -140,7 +140,8 @@ class CommandLineTest {
         Path file = folder.resolve("namespace");
         UsageException none = assertThrows(UsageException.class, () -> CommonFlags.namespace(parse(""), file));
         assertEquals(
-                "no namespace: set --namespace=NAME or METALLB_NAMESPACE (" + file + " has none)", none.getMessage());
+                "no namespace: set --namespace=NAME or METALLB_NAMESPACE (none found in " + file + ")",
+                none.getMessage());
         Files.writeString(file, "metallb-system\n");
         assertEquals("metallb-system", CommonFlags.namespace(parse(""), file));
         assertEquals("metallb", CommonFlags.namespace(parse("--namespace=metallb"), file));

@@ -165,7 +165,7 @@ class HealthHttpTest {
     void anAddressThatIsNotHereIsAClearError() throws Exception {
         UsageException name = assertThrows(UsageException.class, () -> arguments("--health-probe-bind-address=:17472"));
         assertEquals(
-                "bad value \":17472\" for --health-probe-bind-address: must be an IP address such as 127.0.0.1",
+                "invalid value \":17472\" for --health-probe-bind-address: must be an IP address such as 127.0.0.1",
                 name.getMessage());
         Arguments elsewhere = arguments("--health-probe-bind-address=192.0.2.1");
         StartupException error = assertThrows(StartupException.class, () -> HealthHttp.start(elsewhere, health));

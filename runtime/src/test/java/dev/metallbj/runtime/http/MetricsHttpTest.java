@@ -193,9 +193,9 @@ class MetricsHttpTest {
     @CsvSource(
             delimiter = '~',
             value = {
-                "--tls-cipher-suites=TLS_NONSENSE ~ bad value \"TLS_NONSENSE\" for --tls-cipher-suites: must be IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-                "--tls-curve-preferences=29,x448 ~ bad value \"x448\" for --tls-curve-preferences: must be 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521), which this JDK supports",
-                "--tls-curve-preferences=4588 ~ bad value \"4588\" for --tls-curve-preferences: must be 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521), which this JDK supports",
+                "--tls-cipher-suites=TLS_NONSENSE ~ invalid value \"TLS_NONSENSE\" for --tls-cipher-suites: must be IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+                "--tls-curve-preferences=29,x448 ~ invalid value \"x448\" for --tls-curve-preferences: must be one of the groups that this JDK supports: 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521)",
+                "--tls-curve-preferences=4588 ~ invalid value \"4588\" for --tls-curve-preferences: must be one of the groups that this JDK supports: 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521)",
             })
     void whatTheJdkDoesNotKnowIsRefused(String flag, String message) {
         UsageException wrong = assertThrows(

@@ -36,7 +36,7 @@ class JvmSetupTest {
         assertEquals(new Cache.Used(used.toString()), JvmSetup.cache(flags(used), mappings));
         assertIgnored(
                 other,
-                "it is broken, or was made for other flags or other jars",
+                "it is corrupt, or was created for different flags or jars",
                 JvmSetup.cache(flags(other), mappings));
     }
 
@@ -77,7 +77,7 @@ class JvmSetupTest {
 
         assertIgnored(
                 foreign,
-                "it was made by another JVM, OpenJDK 64-Bit Server VM (26+35), and this is ",
+                "it was created by a different JVM, OpenJDK 64-Bit Server VM (26+35); this JVM is ",
                 JvmSetup.cache(flags(foreign), mappings(used)));
     }
 

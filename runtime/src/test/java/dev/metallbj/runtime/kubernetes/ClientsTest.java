@@ -22,7 +22,7 @@ class ClientsTest {
     @Test
     void withoutAnyAccessTheUserIsToldWhatIsMissing() {
         assertTrue(refused("", folder.resolve("token")).contains("set KUBECONFIG=FILE, or run with a service account"));
-        assertTrue(refused(folder + "/none", folder).endsWith("no file " + folder + "/none"));
+        assertTrue(refused(folder + "/none", folder).endsWith("the file " + folder + "/none does not exist"));
     }
 
     @Test

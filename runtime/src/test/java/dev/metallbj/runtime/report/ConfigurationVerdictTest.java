@@ -120,7 +120,7 @@ class ConfigurationVerdictTest {
         for (String text : List.of(long1, long2)) {
             assertTrue(text.length() <= BoundedText.LIMIT, () -> text.length() + "");
             assertEquals(text, new String(text.getBytes(UTF_8), UTF_8));
-            assertTrue(text.endsWith(" characters more"));
+            assertTrue(text.endsWith(" more characters"));
         }
         assertEquals("short", BoundedText.of("short"));
         List<ConfigProblem> many = Collections.nCopies(1000, problem("y".repeat(100_000)));

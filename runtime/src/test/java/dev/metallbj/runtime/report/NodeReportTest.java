@@ -77,7 +77,7 @@ class NodeReportTest {
         }
         NodeReport read = NodeReport.of(status);
         assertEquals(21, read.problems().size());
-        assertEquals("the same of 980 more", read.problems().getLast().text());
+        assertEquals("980 more with the same problem", read.problems().getLast().text());
         assertEquals(64, read.links().size());
     }
 

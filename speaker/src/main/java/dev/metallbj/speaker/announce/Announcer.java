@@ -381,10 +381,10 @@ public final class Announcer {
 
     private String whatIsMissing() {
         if (!started) {
-            return "the caches are not read yet";
+            return "caches are not synced yet";
         }
         if (seen.group().phase() == Phase.STARTING) {
-            return "waiting until another speaker answers, or until it is certain that there is none";
+            return "waiting to reach another speaker, or to confirm that there is none";
         }
         decidedOnce |= due.isEmpty();
         if (!decidedOnce) {

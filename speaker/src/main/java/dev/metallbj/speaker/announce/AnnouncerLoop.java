@@ -95,7 +95,7 @@ public final class AnnouncerLoop {
             return due;
         } catch (RuntimeException defect) {
             // One Service must not end the loop for all others. The pause keeps a lasting defect from eating the CPU.
-            LOG.atError().setCause(defect).log("unexpected failure in the announcer's loop");
+            LOG.atError().setCause(defect).log("unexpected failure in the announcer loop");
             return System.nanoTime() + 1_000_000_000L;
         }
     }

@@ -35,7 +35,7 @@ public final class Startup {
             throttling.look(System.nanoTime());
         }
         if (throttling.look(System.nanoTime()) && mayStandIn.getAsBoolean()) {
-            done.fails("announcing, but the start still uses up the CPU limit");
+            done.fails("announcing, but startup is still throttled by the CPU limit");
             long end = System.nanoTime() + LONGEST_WAIT.toNanos();
             WarmUp.run(() -> awaitSpareCpu(throttling, end));
             done.holds();

@@ -113,7 +113,8 @@ public final class BgpAnnouncer implements ClusterFollower {
         // A speaker that is ready stays so when the first peer is made.
         starting = shared.health().missing().isEmpty()
                 ? Optional.empty()
-                : Optional.of(shared.health().condition("bgp", "the routers have not been dialled yet"));
+                : Optional.of(
+                        shared.health().condition("bgp", "no connection to the BGP peers has been attempted yet"));
     }
 
     public void start() {
@@ -168,7 +169,7 @@ public final class BgpAnnouncer implements ClusterFollower {
                 try {
                     turn();
                 } catch (IOException | RuntimeException defect) {
-                    LOG.atError().setCause(defect).log("unexpected failure while deciding about BGP routes");
+                    LOG.atError().setCause(defect).log("unexpected failure while computing BGP routes");
                     retryLater();
                 }
             });
@@ -243,8 +244,8 @@ public final class BgpAnnouncer implements ClusterFollower {
             LOG.atWarn()
                     .addKeyValue("event", "configuration")
                     .addKeyValue("problems", new ParsedConfig.Invalid(parsed.problems()).summary())
-                    .log(
-                            "some BGP objects are invalid: each keeps its last valid form or is ignored, and the rest is in effect");
+                    .log("some BGP objects are invalid: each keeps its last valid version or is"
+                            + " ignored; all other objects stay in effect");
         }
         problems = parsed.problems();
     }
@@ -286,7 +287,7 @@ public final class BgpAnnouncer implements ClusterFollower {
 
     /** Routers must not go on with routes that nobody looks after; the kubelet starts another speaker. */
     private static void sessionsFailed(Throwable defect) {
-        LOG.atError().setCause(defect).log("unexpected failure in the loop of the BGP sessions, stopping");
+        LOG.atError().setCause(defect).log("unexpected failure in the BGP session loop, stopping");
         Runtime.getRuntime().halt(1);
     }
 

@@ -85,8 +85,10 @@ final class ServiceLog {
             events.warning(
                     service,
                     "ConflictingAdvertisements",
-                    "the BGPAdvertisements " + String.join(", ", advertisements)
-                            + " give one route different values of localPref, and node \"" + node
+                    "the BGPAdvertisements "
+                            + String.join(", ", advertisements)
+                            + " set different localPref values for the same route, so node \""
+                            + node
                             + "\" sends the highest: make them equal, or give them different peers or nodes");
         }
     }

@@ -57,7 +57,7 @@ final class SessionLog implements PeerListener {
             Peer peer = status.peer();
             Seen before = sessions.get(peer.name());
             if (before == null) {
-                about(peer, LOG.atInfo().addKeyValue("event", "peerAdded")).log("BGP peer added, dialling");
+                about(peer, LOG.atInfo().addKeyValue("event", "peerAdded")).log("BGP peer added, connecting");
             }
             if (status.isUp() && (before == null || before.status().announced() != status.announced())) {
                 about(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
@@ -94,7 +94,7 @@ final class SessionLog implements PeerListener {
                             LOG.atInfo().addKeyValue("event", "sessionDown"),
                             EventRecorder.Type.NORMAL,
                             "SessionDown",
-                            "was ended: " + text);
+                            "was closed: " + text);
                 case DOWN ->
                     say(
                             peer,
@@ -108,21 +108,21 @@ final class SessionLog implements PeerListener {
                             LOG.atWarn().addKeyValue("event", "sessionRefused"),
                             EventRecorder.Type.WARNING,
                             "SessionRefused",
-                            "does not come up: " + text);
+                            "cannot be established: " + text);
                 case EXISTS ->
                     say(
                             peer,
                             LOG.atWarn().addKeyValue("event", "sessionExists"),
                             EventRecorder.Type.WARNING,
                             "SessionExists",
-                            "is not opened: " + text);
+                            "was not started: " + text);
                 case WARNING ->
                     say(
                             peer,
                             LOG.atWarn().addKeyValue("event", "sessionDegraded"),
                             EventRecorder.Type.WARNING,
                             "SessionDegraded",
-                            "needs a look: " + text);
+                            "is degraded: " + text);
                 case NOTIFICATION ->
                     about(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
                             .addKeyValue("code", text)

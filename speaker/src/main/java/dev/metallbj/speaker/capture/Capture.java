@@ -124,7 +124,9 @@ final class Capture {
             Thread.currentThread().interrupt();
         }
         if (thread.isAlive()) {
-            LOG.atWarn().addKeyValue("thread", thread.getName()).log("capture does not end; its handle stays open");
+            LOG.atWarn()
+                    .addKeyValue("thread", thread.getName())
+                    .log("packet capture did not stop; its handle stays open");
             return;
         }
         handle.close();

@@ -40,7 +40,7 @@ public final class CaptureMetrics {
     public CaptureMetrics(Metrics metrics) {
         CounterFamily family = metrics.counter(
                 "metallb_layer2_frames_dropped",
-                "Number of captured frames that were not answered, by reason",
+                "Number of captured frames that the speaker did not reply to, by reason",
                 "reason");
         for (Verdict verdict : Verdict.values()) {
             if (verdict != Verdict.ANSWER) {
@@ -55,7 +55,7 @@ public final class CaptureMetrics {
         broken = family.series("internal_error");
         HistogramFamily answers = metrics.histogram(
                 "metallb_layer2_answer_duration_seconds",
-                "Time from a captured request until the kernel has taken the answer",
+                "Time from capturing an ARP or NDP request until the kernel accepts the reply",
                 ANSWER_BOUNDS,
                 "protocol");
         arpAnswers = answers.series("arp");

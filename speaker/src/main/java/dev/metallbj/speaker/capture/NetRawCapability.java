@@ -8,8 +8,8 @@ import java.nio.file.Path;
 final class NetRawCapability {
     /** What is missing and how to grant it, in one sentence. */
     static final String HOW_TO_GRANT =
-            "the capability CAP_NET_RAW is missing: without it no ARP request can be answered; "
-                    + "grant it with securityContext.capabilities.add: [NET_RAW] on the container, or run as root";
+            "the capability CAP_NET_RAW is missing, so the speaker cannot reply to ARP requests; grant it"
+                    + " with securityContext.capabilities.add: [NET_RAW] on the container, or run as root";
 
     private static final int CAP_NET_RAW = 13;
     private static final String EFFECTIVE = "CapEff:";

@@ -213,7 +213,7 @@ final class ProtocolCaptures {
             LOG.atWarn()
                     .addKeyValue("interface", slot.link.name())
                     .addKeyValue("error", String.valueOf(e.getMessage()))
-                    .log("the capture filter was refused; opening the interface again");
+                    .log("the capture filter was rejected; reopening the interface");
             close(slot);
             slot.retryAt = Long.MIN_VALUE;
         }

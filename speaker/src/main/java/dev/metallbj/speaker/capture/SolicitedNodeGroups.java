@@ -203,8 +203,8 @@ final class SolicitedNodeGroups {
             LOG.atWarn()
                     .addKeyValue("interface", link.name())
                     .addKeyValue("error", String.valueOf(e.getMessage()))
-                    .log("cannot join a solicited-node multicast group: behind a switch with MLD snooping, neighbour"
-                            + " solicitations for its addresses do not arrive; trying again");
+                    .log("cannot join a solicited-node multicast group: a switch with MLD snooping"
+                            + " will not deliver neighbor solicitations for its addresses; trying again");
         }
     }
 

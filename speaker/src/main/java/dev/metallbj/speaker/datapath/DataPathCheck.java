@@ -94,7 +94,7 @@ public final class DataPathCheck {
         this.listener = listener;
         this.gauge = metrics.gauge(
                 "metallb_speaker_data_path_risk",
-                "1 while a setting on this node may keep packets from reaching announced addresses, by kind",
+                "1 while a setting on this node may prevent packets from reaching announced IPs, by kind",
                 "kind");
         for (Risk risk : Risk.values()) {
             gauge.set(0, risk.label());
@@ -185,7 +185,7 @@ public final class DataPathCheck {
                         .addKeyValue("event", "dataPathRiskGone")
                         .addKeyValue("kind", before.risk().label())
                         .addKeyValue("subject", before.subject())
-                        .log("a problem of the data path is resolved");
+                        .log("a data path problem is resolved");
             }
         }
         for (Risk risk : Risk.values()) {

@@ -73,11 +73,13 @@ final class ConfigKeeper {
                 if (!config.equals(lastGood)) {
                     lastGood = config;
                 }
-                say(String.join("; ", warnings), "the configuration is in effect, but probably not as intended");
+                say(
+                        String.join("; ", warnings),
+                        "the configuration is in effect, but probably does not work as intended");
             }
             case ParsedConfig.Invalid invalid -> {
                 metrics.configRefused();
-                say(invalid.summary(), "the configuration is invalid, the last valid one stays in effect");
+                say(invalid.summary(), "the configuration is invalid; the last valid configuration stays in effect");
             }
         }
         isRead = true;

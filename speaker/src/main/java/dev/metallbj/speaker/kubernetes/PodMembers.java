@@ -90,7 +90,7 @@ public final class PodMembers implements AutoCloseable {
         }
         givenUp = now - awaitedSince >= PATIENCE;
         if (givenUp) {
-            sayUnknown("the speakers' Pods cannot be read");
+            sayUnknown("cannot read the speaker Pods");
         }
         return givenUp;
     }
@@ -122,7 +122,7 @@ public final class PodMembers implements AutoCloseable {
                 .addKeyValue("count", present.size())
                 .addKeyValue("joined", missing(present, before))
                 .addKeyValue("left", missing(before, present))
-                .log("the nodes with a ready speaker Pod are members");
+                .log("nodes with a ready speaker Pod count as members");
     }
 
     private void sayUnknown(String reason) {
@@ -130,7 +130,7 @@ public final class PodMembers implements AutoCloseable {
                 .addKeyValue("event", "members")
                 .addKeyValue("namespace", namespace)
                 .addKeyValue("labels", labels)
-                .log(reason + ": until that changes every node counts as a member, even without a speaker");
+                .log(reason + ": until this is fixed, every node counts as a member, even if it has no speaker");
     }
 
     private static List<String> missing(Set<String> from, Set<String> in) {

@@ -83,12 +83,12 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
         }
         answer = null;
         if (!open.send(RouteRequest.link(++sequence, interfaceName))) {
-            throw new IOException("the kernel took no request");
+            throw new IOException("the kernel did not accept the netlink request");
         }
         RouteMessage present = null;
         while (present == null) {
             if (open.receive(true) <= 0) {
-                throw new IOException("the kernel gave no answer");
+                throw new IOException("the kernel did not respond to the netlink request");
             }
             RouteMessages.read(open.received(), message -> answer = message);
             present = answer;

@@ -53,7 +53,7 @@ public final class ExcludeFile {
         try {
             document = new Load(LoadSettings.builder().build()).loadFromString(yaml);
         } catch (YamlEngineException e) {
-            problems.accept("is not YAML (" + firstLine(e) + "); the default list is used");
+            problems.accept("is not valid YAML (" + firstLine(e) + "); the default list is used");
             return Optional.empty();
         }
         if (!(document instanceof Map<?, ?> map) || !(map.get(KEY) instanceof List<?> entries)) {

@@ -158,7 +158,7 @@ public final class LinkMonitor implements AutoCloseable {
     private void beginDueListing(NetlinkSocket open, long now) throws IOException {
         if (listing != Listing.NONE) {
             if (now - listedAt > LISTING_LOST_NANOS) {
-                throw new IOException("the kernel has not ended the list of interfaces");
+                throw new IOException("the kernel did not finish listing the interfaces");
             }
             return;
         }
@@ -184,7 +184,7 @@ public final class LinkMonitor implements AutoCloseable {
 
     private static void request(NetlinkSocket open, byte[] request) throws IOException {
         if (!open.send(request)) {
-            throw new IOException("the kernel took no request for the list of interfaces");
+            throw new IOException("the kernel did not accept the request to list the interfaces");
         }
     }
 
@@ -204,7 +204,7 @@ public final class LinkMonitor implements AutoCloseable {
             complainedOfMalformed = true;
             LOG.atWarn()
                     .addKeyValue("messages", malformed)
-                    .log("the kernel's list of interfaces has messages that cannot be read; they are ignored");
+                    .log("ignoring unreadable netlink messages in the kernel's interface list");
         }
         if (before == Listing.LINKS && listing == Listing.ADDRESSES) {
             request(open, RouteRequest.addresses(++sequence));
@@ -269,7 +269,8 @@ public final class LinkMonitor implements AutoCloseable {
         if (failures == 1) {
             LOG.atError()
                     .addKeyValue("error", String.valueOf(e.getMessage()))
-                    .log("cannot watch the network interfaces by netlink; using the last known ones, trying again");
+                    .log("cannot watch the network interfaces with netlink; using the last known"
+                            + " interfaces and trying again");
         }
     }
 

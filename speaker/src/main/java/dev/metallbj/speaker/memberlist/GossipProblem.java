@@ -7,33 +7,32 @@ import dev.metallbj.runtime.report.NodeReport.Severity;
 /** What a user can put right about gossip: the name of the event on the speaker's Pod, and what to do. */
 public enum GossipProblem {
     /** The file of gossip's parameters has something in it that cannot be used. */
-    BAD_CONFIG(
-            "GossipBadConfig",
-            Severity.WARNING,
-            "Correct the file that --ml-config-file names, and restart the speakers"),
+    BAD_CONFIG("GossipBadConfig", Severity.WARNING, "Fix the file given by --ml-config-file, and restart the speakers"),
     /** See {@link Problem}, as all that follow. */
     WRONG_KEY("GossipWrongKey", Severity.ERROR, Remedies.KEY),
     NOT_ENCRYPTED("GossipNotEncrypted", Severity.ERROR, Remedies.KEY),
     NO_KEY("GossipNoKey", Severity.ERROR, Remedies.KEY),
-    NAME_CONFLICT("GossipNameConflict", Severity.ERROR, "The name of a speaker is its --node-name"),
-    BIND_FAILED("GossipBindFailed", Severity.ERROR, "The address is set by --ml-bindaddr, the port by --ml-bindport"),
+    NAME_CONFLICT("GossipNameConflict", Severity.ERROR, "Give each speaker a unique --node-name"),
+    BIND_FAILED("GossipBindFailed", Severity.ERROR, "Check --ml-bindaddr and --ml-bindport"),
     PEER_SILENT(
-            "GossipPeerSilent", Severity.ERROR, "The port is set by --ml-bindport, the key by the memberlist Secret"),
+            "GossipPeerSilent",
+            Severity.ERROR,
+            "Check that all speakers use the same --ml-bindport and the same memberlist Secret"),
     UDP_BLOCKED("GossipUdpBlocked", Severity.WARNING, Remedies.PORT),
     TCP_BLOCKED("GossipTcpBlocked", Severity.WARNING, Remedies.PORT),
     EXCHANGE_REFUSED(
             "GossipExchangeRefused",
             Severity.ERROR,
-            "Let all speakers be of one version, and no other program use their port"),
+            "Run the same version on all speakers, and check that no other process uses the gossip port"),
     STRANGERS(
             "GossipStrangers",
             Severity.WARNING,
-            "Each cluster needs a memberlist Secret of its own, and all its speakers need that one");
+            "Give each cluster its own memberlist Secret, and use that Secret for all speakers in the cluster");
 
     private static final class Remedies {
         static final String KEY =
-                "All speakers need the same memberlist Secret (key secretkey), mounted where --ml-secret-key-path says";
-        static final String PORT = "Let through UDP and TCP of the port that --ml-bindport sets, between all nodes";
+                "All speakers need the same memberlist Secret (key secretkey), mounted at --ml-secret-key-path";
+        static final String PORT = "Allow UDP and TCP traffic to the gossip port (--ml-bindport) between all nodes";
     }
 
     private final String reason;

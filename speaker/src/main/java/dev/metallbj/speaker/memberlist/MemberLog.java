@@ -28,7 +28,7 @@ final class MemberLog {
             LOG.atLevel(level(member))
                     .addKeyValue("member", member.name())
                     .addKeyValue("address", Endpoint.text(member.endpoint().address()))
-                    .log("speaker joined the group");
+                    .log("speaker joined the gossip group");
         }
     }
 
@@ -38,7 +38,7 @@ final class MemberLog {
                     .addKeyValue("member", member.name())
                     .addKeyValue("state", member.status().name().toLowerCase(Locale.ROOT))
                     .addKeyValue("silentMillis", (now - member.heardAt()) / 1_000_000)
-                    .log("speaker is no longer in the group");
+                    .log("speaker is no longer in the gossip group");
         }
     }
 
@@ -66,7 +66,7 @@ final class MemberLog {
         if (changes > LINES) {
             LOG.atWarn()
                     .addKeyValue("count", changes - LINES)
-                    .log("more speakers joined or left the group than are logged one by one");
+                    .log("too many speakers joined or left the gossip group to log each one");
         }
         changes = 0;
     }

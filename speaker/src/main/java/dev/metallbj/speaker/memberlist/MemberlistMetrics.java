@@ -51,33 +51,32 @@ public final class MemberlistMetrics implements Meter {
 
     /** Declares the families. */
     public MemberlistMetrics(Metrics metrics) {
-        members = metrics.gauge("metallb_memberlist_members", "Number of members known, this one included", "state");
-        queue = metrics.gauge("metallb_memberlist_queue_length", "Number of pieces of news that wait to be gossiped");
+        members = metrics.gauge("metallb_memberlist_members", "Number of known members, including this one", "state");
+        queue = metrics.gauge("metallb_memberlist_queue_length", "Number of broadcasts queued for gossip");
         awareness = metrics.gauge(
-                "metallb_memberlist_awareness_score", "How unhealthy this member thinks it is itself, 0 is healthy");
+                "metallb_memberlist_awareness_score",
+                "Local health score of this member; 0 is healthy and higher is worse");
         roundTrips = metrics.histogram(
-                        "metallb_memberlist_probe_rtt_seconds",
-                        "Time from the question to the answer of a probe",
-                        ROUND_TRIPS)
+                        "metallb_memberlist_probe_rtt_seconds", "Round-trip time of gossip probes", ROUND_TRIPS)
                 .series();
         CounterFamily dropped = metrics.counter(
-                "metallb_memberlist_drops_total", "Number of packets, streams and news dropped", "reason");
+                "metallb_memberlist_drops_total", "Number of packets, streams and updates dropped", "reason");
         dropReasons = counters(DropReason.class, dropped);
         drops = counters(Drop.class, dropped);
         problems = counters(
                 GossipProblem.class,
                 metrics.counter(
                         "metallb_memberlist_problems_total",
-                        "How often something showed that a user can put right",
+                        "Number of gossip problems detected that an administrator can fix",
                         "problem"));
         declareNotes(metrics, dropped);
         CounterFamily packetsSent = metrics.counter(
-                "metallb_memberlist_packets_sent_total", "Number of packets sent; on TCP, messages", "transport");
+                "metallb_memberlist_packets_sent_total", "Number of UDP packets or TCP messages sent", "transport");
         CounterFamily bytesSent =
                 metrics.counter("metallb_memberlist_bytes_sent_total", "Number of payload bytes sent", "transport");
         CounterFamily packetsReceived = metrics.counter(
                 "metallb_memberlist_packets_received_total",
-                "Number of packets received; on TCP, messages",
+                "Number of UDP packets or TCP messages received",
                 "transport");
         CounterFamily bytesReceived = metrics.counter(
                 "metallb_memberlist_bytes_received_total", "Number of payload bytes received", "transport");
@@ -94,13 +93,12 @@ public final class MemberlistMetrics implements Meter {
     }
 
     private void declareNotes(Metrics metrics, CounterFamily dropped) {
-        notes.put(Note.SUSPECTED, counter(metrics, "suspicions", "members suspected after a probe of our own"));
-        notes.put(Note.REFUSED, counter(metrics, "refused", "members declared dead because their port refused"));
-        notes.put(Note.PAUSED, counter(metrics, "paused", "members silent whose kernel answers"));
-        notes.put(Note.REFUTED, counter(metrics, "refutations", "contradictions to wrong news about this member"));
-        notes.put(
-                Note.DOUBTED, counter(metrics, "doubted", "deaths not believed because the member had just answered"));
-        notes.put(Note.STALLED, counter(metrics, "stalls", "times that this process was stopped for a while"));
+        notes.put(Note.SUSPECTED, counter(metrics, "suspicions", "members suspected after a failed local probe"));
+        notes.put(Note.REFUSED, counter(metrics, "refused", "members declared dead after a refused connection"));
+        notes.put(Note.PAUSED, counter(metrics, "paused", "unresponsive members whose kernel still responded"));
+        notes.put(Note.REFUTED, counter(metrics, "refutations", "false reports about this member that it refuted"));
+        notes.put(Note.DOUBTED, counter(metrics, "doubted", "death reports ignored for members that just replied"));
+        notes.put(Note.STALLED, counter(metrics, "stalls", "times this process detected that it was paused"));
         notes.put(Note.BAD_NEWS, dropped.series("bad_news"));
     }
 

@@ -51,7 +51,7 @@ class AnnouncerTest {
         bench.cluster.read = false;
         bench.turn();
         assertFalse(bench.announces(WEB_IP));
-        assertEquals("the caches are not read yet", bench.announcer.missing());
+        assertEquals("caches are not synced yet", bench.announcer.missing());
         assertEquals(1, bench.open(IpFamily.IPV4).size(), "interfaces are opened meanwhile");
 
         bench.cluster.read = true;

@@ -164,7 +164,7 @@ final class Connection {
     }
 
     private static void refuse(ByteBuffer unasked) throws ProtocolException {
-        throw new ProtocolException(unasked.remaining() + " bytes without a request");
+        throw new ProtocolException("received " + unasked.remaining() + " unexpected bytes with no request pending");
     }
 
     private void broken(IOException cause) {

@@ -96,7 +96,9 @@ final class ConnectionLoop implements Executor {
                 turn();
             }
         } catch (IOException failed) {
-            LOG.atError().setCause(failed).log("no more requests to the API server: their selector has failed");
+            LOG.atError()
+                    .setCause(failed)
+                    .log("cannot send any more requests to the API server: the I/O selector failed");
         } finally {
             closing = true;
             connections.forEach(connection -> connection.fail(closed()));
@@ -117,7 +119,7 @@ final class ConnectionLoop implements Executor {
                 selector.selectNow(ConnectionLoop::ready);
             }
         } catch (RuntimeException | Error defect) {
-            LOG.atError().setCause(defect).log("unexpected failure while a response of the API server was handled");
+            LOG.atError().setCause(defect).log("unexpected failure while handling a response from the API server");
         }
     }
 

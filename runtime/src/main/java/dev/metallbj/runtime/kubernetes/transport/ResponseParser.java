@@ -143,7 +143,7 @@ final class ResponseParser {
     private State statusLine(String text) throws ProtocolException {
         String[] words = text.split(" ", 3);
         if (words.length < 2 || !words[0].startsWith("HTTP/1.") || words[1].length() != 3) {
-            throw malformed("no status line of HTTP/1.1", text);
+            throw malformed("no HTTP/1.1 status line", text);
         }
         status = (int) number(words[1], 10, "status");
         persistent = !words[0].equals("HTTP/1.0");
@@ -208,13 +208,16 @@ final class ResponseParser {
             valid = Character.digit(digits.charAt(i), radix) >= 0;
         }
         if (!valid) {
-            throw malformed("a " + what + " that is no number", digits);
+            throw malformed("a non-numeric " + what, digits);
         }
         return Long.parseLong(digits, radix);
     }
 
     private static ProtocolException malformed(String what, String text) {
-        return new ProtocolException("the response has " + what + ": \""
-                + text.substring(0, Math.min(text.length(), 80)) + "\"; check that the address is the API server's");
+        return new ProtocolException("the response has "
+                + what
+                + ": \""
+                + text.substring(0, Math.min(text.length(), 80))
+                + "\"; check that the address belongs to the API server");
     }
 }

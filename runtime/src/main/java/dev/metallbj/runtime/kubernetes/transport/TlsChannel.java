@@ -134,7 +134,7 @@ final class TlsChannel {
 
     private void check(SSLEngineResult result) throws SSLException {
         if (result.getStatus() != Status.OK) {
-            throw new SSLException("TLS cannot go on: " + result.getStatus());
+            throw new SSLException("TLS cannot continue: " + result.getStatus());
         }
         established |= result.getHandshakeStatus() == HandshakeStatus.FINISHED;
     }

@@ -251,8 +251,8 @@ public final class LiveWatches implements Interceptor {
                     .addKeyValue("path", watch.uri().getPath())
                     .addKeyValue("seen", seen)
                     .addKeyValue("present", present)
-                    .log(
-                            "the API server's store is older than it was, as after a restored snapshot of etcd: everything is read anew");
+                    .log("resourceVersion went backwards (was etcd restored from a snapshot?);"
+                            + " relisting all resources");
         }
     }
 }

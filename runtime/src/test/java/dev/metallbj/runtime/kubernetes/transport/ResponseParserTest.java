@@ -29,12 +29,12 @@ class ResponseParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '~', textBlock = """
-            SSH-2.0-OpenSSH|                                               ~ no status line of HTTP/1.1: "SSH-2.0-OpenSSH"
+            SSH-2.0-OpenSSH|                                               ~ no HTTP/1.1 status line: "SSH-2.0-OpenSSH"
             HTTP/1.1 200 OK|nothing||                                      ~ without a name: "nothing"
-            HTTP/1.1 200 OK|Content-Length: -1||                           ~ Content-Length that is no number: "-1"
-            HTTP/1.1 200 OK|Content-Length: 1|Content-Length: 2||ab        ~ Content-Length that is no number: "1,2"
+            HTTP/1.1 200 OK|Content-Length: -1||                           ~ a non-numeric Content-Length: "-1"
+            HTTP/1.1 200 OK|Content-Length: 1|Content-Length: 2||ab        ~ a non-numeric Content-Length: "1,2"
             HTTP/1.1 200 OK|Transfer-Encoding: gzip||                      ~ other than chunked
-            HTTP/1.1 200 OK|Transfer-Encoding: chunked||ffffffffffffffff|  ~ chunk size that is no number
+            HTTP/1.1 200 OK|Transfer-Encoding: chunked||ffffffffffffffff|  ~ a non-numeric chunk size
             HTTP/1.1 200 OK|Transfer-Encoding: chunked||1|ab|0||           ~ longer than its size
             HTTP/1.1 200 OK|Transfer-Encoding: chunked||1|a|               ~ in the middle of a response
             HTTP/1.1 200 OK|Content-Length: 2||a                           ~ in the middle of a response

@@ -152,7 +152,7 @@ public final class LiveSpeakers {
         live.forEach((other, peer) -> {
             if (peer instanceof RuleNegotiation.Original original) {
                 present.add("node " + other + " (version "
-                        + (original.version().isEmpty() ? "not known" : original.version()) + ")");
+                        + (original.version().isEmpty() ? "unknown" : original.version()) + ")");
             }
         });
         Collections.sort(present);

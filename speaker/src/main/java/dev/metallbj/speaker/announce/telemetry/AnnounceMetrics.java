@@ -55,7 +55,8 @@ public final class AnnounceMetrics {
                 "ip");
         turns = metrics.histogram(
                         "metallb_speaker_reconcile_duration_seconds",
-                        "Time to process a batch of changed services, from the first decision to the last frame that announces the result",
+                        "Time to process a batch of changed services, from the first decision until the"
+                                + " last announcement frame is sent",
                         TURN_BOUNDS)
                 .series();
     }

@@ -119,7 +119,7 @@ public final class AnnouncementLog {
                     .addKeyValue("event", "electionRules")
                     .addKeyValue("before", before)
                     .addKeyValue("after", after)
-                    .log("election rules in effect: set " + after + ", before: set " + before));
+                    .log("election rule set " + after + " is now in effect (previously " + before + ")"));
         }
     }
 
@@ -130,9 +130,11 @@ public final class AnnouncementLog {
      */
     public void originals(List<String> speakers, boolean first) {
         String shown = String.join(", ", speakers.subList(0, Math.min(SHOWN, speakers.size())));
-        String message = "MetalLB speakers are members of the gossip group: " + shown
-                + "; until the last one has left, all speakers elect by MetalLB's rules, and take over addresses without checking by ARP or NDP who has them."
-                + " This is normal during a migration; otherwise remove MetalLB's DaemonSet";
+        String message = "MetalLB speakers are members of the gossip group: "
+                + shown
+                + "; until the last one leaves, all speakers use MetalLB's election rules and take over IPs"
+                + " without an ARP or NDP ownership probe. This is normal during a migration; otherwise"
+                + " remove MetalLB's DaemonSet";
         unsaid.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", "originalSpeakers")
@@ -149,15 +151,19 @@ public final class AnnouncementLog {
         unsaid.add(() -> LOG.atInfo()
                 .addKeyValue("event", "originalSpeakers")
                 .addKeyValue("count", 0)
-                .log("no MetalLB speaker is a member of the gossip group any more; its election rules end 10 s later"));
+                .log("the last MetalLB speaker has left the gossip group; MetalLB's election rules"
+                        + " stop applying in 10 s"));
     }
 
     /** The node has lost the address at which this speaker gossips. */
     public void gossipAddressGone(IpAddress address) {
         problems.gossipAddressGone(address);
-        String message = "node \"" + node + "\" no longer has the address " + address
-                + ", which its speaker uses for gossip (--ml-bindaddr), so the other speakers cannot reach it; delete this"
-                + " Pod, and its replacement uses the node's current address";
+        String message = "node \""
+                + node
+                + "\" no longer has the address "
+                + address
+                + ", which its speaker uses for gossip (--ml-bindaddr), so the other speakers cannot reach"
+                + " it; delete this Pod so that its replacement uses the node's current address";
         unsaid.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", "gossipAddressGone")
@@ -173,7 +179,7 @@ public final class AnnouncementLog {
         unsaid.add(() -> LOG.atInfo()
                 .addKeyValue("event", "gossipAddressBack")
                 .addKeyValue("address", address.toString())
-                .log("the node has the address for gossip again"));
+                .log("the node has its gossip address again"));
     }
 
     /** This node owns the Service from now on; see {@link AnnouncedServices#announced}. */
@@ -209,7 +215,7 @@ public final class AnnouncementLog {
                 .addKeyValue("ip", ip.toString())
                 .addKeyValue("interface", link.name())
                 .addKeyValue("mac", link.mac().toString())
-                .log(ip.isV4() ? "sending gratuitous ARP" : "sending unsolicited neighbour advertisements"));
+                .log(ip.isV4() ? "sending gratuitous ARP" : "sending unsolicited neighbor advertisements"));
     }
 
     /**
@@ -277,7 +283,7 @@ public final class AnnouncementLog {
                 LOG.atInfo()
                         .addKeyValue("event", "addressConflictOver")
                         .addKeyValue("ip", over.ip().toString())
-                        .log("no other machine claims the address any more");
+                        .log("address conflict resolved: no other host claims the IP");
         }
     }
 
@@ -287,15 +293,14 @@ public final class AnnouncementLog {
                     .addKeyValue("event", "standIn")
                     .addKeyValue("for", news.node())
                     .addKeyValue("node", node)
-                    .log("answering in the name of node " + news.node()
-                            + ", which keeps its addresses while its speaker is away");
+                    .log("standing in for node " + news.node() + ", which keeps its IPs while its speaker is down");
         } else {
             LOG.atInfo()
                     .addKeyValue("event", "standInOver")
                     .addKeyValue("for", news.node())
                     .addKeyValue("reason", news.kind().toString())
                     .addKeyValue("node", node)
-                    .log("no longer answering in the name of node " + news.node());
+                    .log("no longer standing in for node " + news.node());
         }
     }
 
@@ -324,10 +329,17 @@ public final class AnnouncementLog {
 
     private void say(AddressConflict conflict) {
         Claim claim = conflict.claim();
-        String message = "another machine, MAC " + claim.mac() + " on interface " + claim.interfaceName() + ", claims "
-                + claim.ip() + ": node \"" + node + "\" "
-                + (conflict.refused() ? "does not announce it until that ends" : "announces it anyway")
-                + " (--on-conflict); find the machine and give it another address, or remove this one from the pool";
+        String message = "another host (MAC "
+                + claim.mac()
+                + " on interface "
+                + claim.interfaceName()
+                + ") claims "
+                + claim.ip()
+                + ": node \""
+                + node
+                + "\" "
+                + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
+                + " (--on-conflict); give that host a different address, or remove this IP from the pool";
         LOG.atWarn()
                 .addKeyValue("event", "addressConflict")
                 .addKeyValue("ip", claim.ip().toString())
@@ -345,10 +357,16 @@ public final class AnnouncementLog {
 
     private void say(DuplicateAnswer duplicate) {
         Claim claim = duplicate.claim();
-        String message = "node \"" + duplicate.other() + "\", MAC " + claim.mac() + " on interface "
-                + claim.interfaceName() + ", also answers for " + claim.ip()
-                + ", although its speaker does not announce it: the answers are from its kernel."
-                + " Usual causes: kube-proxy in IPVS mode without strictARP, or the address is configured on an"
+        String message = "node \""
+                + duplicate.other()
+                + "\" (MAC "
+                + claim.mac()
+                + " on interface "
+                + claim.interfaceName()
+                + ") also replies for "
+                + claim.ip()
+                + ", although its speaker does not announce it: the replies come from its kernel. Common"
+                + " causes: kube-proxy runs in IPVS mode without strictARP, or the IP is configured on an"
                 + " interface of that node";
         LOG.atWarn()
                 .addKeyValue("event", "duplicateAnswer")
@@ -363,10 +381,15 @@ public final class AnnouncementLog {
 
     private void say(SplitBrainAvoided avoided) {
         Target target = avoided.target();
-        String message =
-                "gossip cannot reach the speaker of node \"" + avoided.other() + "\", but it still answers for "
-                        + target.ip() + " on interface " + target.interfaceName() + ", so node \"" + node
-                        + "\" does not take over its addresses; allow gossip (TCP and UDP) between the nodes";
+        String message = "gossip cannot reach the speaker on node \""
+                + avoided.other()
+                + "\", but that node still replies for "
+                + target.ip()
+                + " on interface "
+                + target.interfaceName()
+                + ", so node \""
+                + node
+                + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes";
         LOG.atWarn()
                 .addKeyValue("event", "splitBrainAvoided")
                 .addKeyValue("service", avoided.service())

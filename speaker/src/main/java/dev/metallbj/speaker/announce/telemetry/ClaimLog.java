@@ -37,6 +37,6 @@ public final class ClaimLog {
                 .addKeyValue("ip", claim.ip().toString())
                 .addKeyValue("mac", claim.mac().toString())
                 .addKeyValue("form", claim.form().name())
-                .log("another machine claims an address that this node announces");
+                .log("another host claims an IP that this node announces");
     }
 }

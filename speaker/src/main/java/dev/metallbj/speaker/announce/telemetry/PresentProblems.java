@@ -30,9 +30,13 @@ final class PresentProblems {
                         Severity.ERROR,
                         CONFLICT,
                         claim.ip().toString(),
-                        "another machine, MAC " + claim.mac() + " on interface " + claim.interfaceName() + ", has it"
+                        "another host (MAC "
+                                + claim.mac()
+                                + " on interface "
+                                + claim.interfaceName()
+                                + ") uses this IP"
                                 + (conflict.refused() ? ", so it is not announced" : ""),
-                        "Find the machine and give it another address, or remove this one from the pool");
+                        "Give that host a different address, or remove this IP from the pool");
             }
             case Notice.ConflictOver over -> end(CONFLICT, over.ip().toString());
             case Notice.DuplicateAnswer duplicate ->
@@ -40,8 +44,9 @@ final class PresentProblems {
                         Severity.ERROR,
                         DUPLICATE,
                         duplicate.claim().ip().toString(),
-                        "the kernel of node " + duplicate.other() + " answers for it too",
-                        "Set ipvs.strictARP: true in kube-proxy's configuration, and remove the address from the interfaces of that node");
+                        "the kernel of node " + duplicate.other() + " also replies for this IP",
+                        "Set ipvs.strictARP: true in kube-proxy's configuration, and remove the IP from"
+                                + " the interfaces of that node");
             case Notice.DuplicateOver over -> end(DUPLICATE, over.ip().toString());
             case Notice.Passage(String interfaceName, boolean isOpen) when isOpen -> end(BLOCKED, interfaceName);
             case Notice.Passage(String interfaceName, boolean _) ->
@@ -49,8 +54,10 @@ final class PresentProblems {
                         Severity.WARNING,
                         BLOCKED,
                         interfaceName,
-                        "the switch drops frames in the name of another node, so the addresses of a node move while its speaker is replaced",
-                        "Allow forged source addresses (port security, ARP inspection) on the ports of the nodes, or set --stand-in=0s");
+                        "the switch drops frames sent on behalf of another node, so a node's IPs move"
+                                + " while its speaker restarts",
+                        "Allow forged source addresses (port security, ARP inspection) on the nodes'"
+                                + " switch ports, or set --stand-in=0s");
             default -> {}
         }
     }
@@ -61,8 +68,8 @@ final class PresentProblems {
                 Severity.ERROR,
                 NO_GOSSIP_ADDRESS,
                 address.toString(),
-                "the node has it no more, and its speaker uses it for gossip (--ml-bindaddr)",
-                "Delete the speaker's Pod: its replacement uses the node's current address");
+                "the node no longer has this address, which its speaker uses for gossip (--ml-bindaddr)",
+                "Delete the speaker Pod so that its replacement uses the node's current address");
     }
 
     void gossipAddressBack(IpAddress address) {

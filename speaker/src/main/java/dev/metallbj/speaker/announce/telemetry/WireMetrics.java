@@ -39,30 +39,31 @@ public final class WireMetrics {
     public WireMetrics(Metrics metrics) {
         questions = metrics.counter(
                 "metallb_layer2_questions_sent",
-                "Number of ARP and NDP frames sent to find out whether another machine has an address, by purpose",
+                "Number of ARP and NDP ownership probes sent to check whether another host uses an IP, by" + " purpose",
                 "purpose");
         for (Purpose purpose : List.of(Purpose.FAILOVER, Purpose.HAND_OVER, Purpose.BACKGROUND)) {
             questions.series(word(purpose));
         }
         avoided = metrics.counter(
                         "metallb_layer2_split_brains_avoided",
-                        "Number of times that this node did not take over because a node that gossip considers dead still answered ARP or NDP")
+                        "Number of takeovers skipped because a node that gossip considers dead still"
+                                + " replied to ARP or NDP")
                 .series();
         duplicates = metrics.counter(
                         "metallb_layer2_duplicate_answers",
-                        "Number of addresses announced here for which the kernel of another node answers too, once for each node and address")
+                        "Number of IPs announced by this node for which another node's kernel also"
+                                + " replied, counted once per node and IP")
                 .series();
         conflicts = metrics.gauge(
                 "metallb_speaker_address_conflict",
-                "1 while a machine that is not a speaker claims an address that this node should announce",
+                "1 while a host that is not a speaker claims an IP that this node should announce",
                 "ip");
         standIns = metrics.gauge(
-                "metallb_layer2_stand_in",
-                "1 while this node answers in the name of another one, whose speaker is away",
-                "for");
+                "metallb_layer2_stand_in", "1 while this node stands in for another node whose speaker is down", "for");
         failovers = metrics.histogram(
                         "metallb_layer2_failover_duration_seconds",
-                        "Time from when a dead node was last heard from until this node took over, for each of its services",
+                        "Time from the last contact with a failed node until this node took over,"
+                                + " observed once per service",
                         FAILOVER_BOUNDS)
                 .series();
     }

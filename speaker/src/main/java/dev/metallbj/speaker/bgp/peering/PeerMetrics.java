@@ -33,9 +33,13 @@ public final class PeerMetrics {
     public PeerMetrics(Metrics metrics) {
         up = metrics.gauge("metallb_bgp_session_up", "1 if the BGP session is established, else 0", LABELS);
         announced = metrics.gauge(
-                "metallb_bgp_announced_prefixes_total", "Prefixes that the BGP session carries now", LABELS);
+                "metallb_bgp_announced_prefixes_total",
+                "Number of prefixes currently advertised on the BGP session",
+                LABELS);
         pending = metrics.gauge(
-                "metallb_bgp_pending_prefixes_total", "Prefixes that the BGP session should carry", LABELS);
+                "metallb_bgp_pending_prefixes_total",
+                "Number of prefixes that should be advertised on the BGP session",
+                LABELS);
         sent = new Messages(
                 metrics.counter("metallb_bgp_total_sent", "BGP messages sent", LABELS),
                 Map.of(
@@ -61,8 +65,9 @@ public final class PeerMetrics {
         bfdUp = metrics.gauge("metallb_bfd_session_up", "1 if the BFD session is up, else 0", LABELS);
         bfdSent = metrics.counter("metallb_bfd_control_packet_output", "BFD control packets sent", LABELS);
         bfdReceived = metrics.counter("metallb_bfd_control_packet_input", "BFD control packets received", LABELS);
-        bfdUps = metrics.counter("metallb_bfd_session_up_events", "Times that the BFD session came up", LABELS);
-        bfdDowns = metrics.counter("metallb_bfd_session_down_events", "Times that the BFD session went down", LABELS);
+        bfdUps = metrics.counter("metallb_bfd_session_up_events", "Number of times the BFD session came up", LABELS);
+        bfdDowns =
+                metrics.counter("metallb_bfd_session_down_events", "Number of times the BFD session went down", LABELS);
     }
 
     void show(PeerStatus status) {

@@ -140,9 +140,13 @@ final class Peering {
         try {
             RouterPath found = RouterPath.find(transport);
             if (ForeignSessions.exist(found, transport.port())) {
-                String why = "another program on this node (Calico, frr-k8s, MetalLB) has a BGP session from "
-                        + found.local().address() + " to " + transport.router()
-                        + ", which a second one would end: the router is dialled when that one is gone; to have both, use another sourceAddress";
+                String why = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
+                        + " session from "
+                        + found.local().address()
+                        + " to "
+                        + transport.router()
+                        + ", which a second session would disrupt: the speaker connects once that session"
+                        + " ends; to run both, use a different sourceAddress";
                 tell(now -> session.dialFailed(Kind.EXISTS, why, now), () -> {});
                 return;
             }
@@ -200,7 +204,7 @@ final class Peering {
         } catch (IOException failed) {
             if (bfdRetryAt == NEVER) {
                 shared.listener()
-                        .report(peer, new Effect.Report(Kind.WARNING, "BFD does not run: " + failed.getMessage()));
+                        .report(peer, new Effect.Report(Kind.WARNING, "BFD is not running: " + failed.getMessage()));
             }
             bfdRetryAt = now + BFD_RETRY;
         }

@@ -38,15 +38,18 @@ public final class Dialler {
         String otherwise =
                 "; otherwise check peerAddress, firewalls, and the TTL (multihop, ttl-security) on the router";
         if (transport.password().isEmpty()) {
-            return "no answer from " + transport
-                    + ": if the router has a password for this node, set password or passwordSecret" + otherwise;
+            return "no response from "
+                    + transport
+                    + ": if the router requires a password for this node, set password or passwordSecret"
+                    + otherwise;
         }
         try {
             connect(path, transport.port(), "", PROBE_MILLIS).close();
-            return "a password is set here, but the router has none for "
-                    + path.local().address() + ": set it on both sides or on neither";
+            return "the BGPPeer has a password, but the router has none for "
+                    + path.local().address()
+                    + ": set it on both sides or on neither";
         } catch (SocketTimeoutException _) {
-            return "no answer from " + transport + ": the password probably differs from the router's" + otherwise;
+            return "no response from " + transport + ": the password probably differs from the router's" + otherwise;
         } catch (SocketException failed) {
             return explain(failed, path, transport);
         }
@@ -54,8 +57,11 @@ public final class Dialler {
 
     private static String explain(SocketException failed, RouterPath path, Peer.Transport transport) {
         return failed instanceof ConnectException
-                ? "the port " + transport + " is closed: check peerPort, that BGP runs on the router, and that "
-                        + path.local().address() + " is one of its neighbours"
+                ? "connection to "
+                        + transport
+                        + " refused: check peerPort, that BGP is running on the router, and that "
+                        + path.local().address()
+                        + " is configured there as a neighbor"
                 : "cannot reach " + transport + " (" + failed.getMessage() + "): check peerAddress and the link";
     }
 

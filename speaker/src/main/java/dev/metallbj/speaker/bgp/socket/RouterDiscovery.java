@@ -62,7 +62,7 @@ final class RouterDiscovery {
         ByteBuffer to = struct(SOCKADDR_BYTES)
                 .putShort(0, AF_INET6)
                 .put(8, IpAddress.parse(group).toBytes());
-        SystemCalls.check("cannot ask for the router (is the interface up, with IPv6?)", (int)
+        SystemCalls.check("cannot send a router solicitation (is the interface up, with IPv6 enabled?)", (int)
                 SystemCalls.sendto(fd, message, length, 0, to, SOCKADDR_BYTES));
     }
 
@@ -83,7 +83,8 @@ final class RouterDiscovery {
                 }
             }
         }
-        throw new IOException("no router advertisement came on " + link.getName()
-                + ": have the router send them there, or use peerAddress");
+        throw new IOException("no router advertisement received on "
+                + link.getName()
+                + ": enable router advertisements for that link on the router, or use peerAddress");
     }
 }

@@ -66,8 +66,11 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
 
     private static void bind(DatagramChannel probe, IpAddress source, InetAddress router) throws IOException {
         if (source.family() != ip(router).family()) {
-            throw new IOException("sourceAddress " + source + " is not of the router's family: give an "
-                    + ip(router).family() + " address, or none");
+            throw new IOException("sourceAddress "
+                    + source
+                    + " is not in the router's IP family: use an "
+                    + ip(router).family()
+                    + " address, or remove sourceAddress");
         }
         try {
             probe.bind(new InetSocketAddress(InetAddress.getByAddress(source.toBytes()), 0));

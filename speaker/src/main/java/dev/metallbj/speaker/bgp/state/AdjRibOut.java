@@ -110,8 +110,11 @@ final class AdjRibOut {
             } else if (!routes(family).isEmpty()) {
                 warnings.accept(family + " routes are not sent: "
                         + (agreed.families().contains(family)
-                                ? "give the interface towards the router an " + family + " address, as their next hop"
-                                : "activate " + family + " unicast for this neighbour on the router"));
+                                ? "add an "
+                                        + family
+                                        + " address to the interface that faces the router, for use as the"
+                                        + " next hop"
+                                : "enable " + family + " unicast for this neighbor on the router"));
             }
         }
         pending = new HashSet<>();

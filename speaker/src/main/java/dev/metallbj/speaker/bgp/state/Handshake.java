@@ -61,13 +61,16 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
         if (theirs.identifier() == 0 || internal && theirs.identifier() == ours.identifier()) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_IDENTIFIER),
-                    "the router's ID is " + IpAddress.ofV4(theirs.identifier())
-                            + ": it must be neither zero nor this node's routerID");
+                    "the router's ID is "
+                            + IpAddress.ofV4(theirs.identifier())
+                            + ": it must not be zero or equal to this node's routerID");
         }
         if (theirs.holdSeconds() == 1 || theirs.holdSeconds() == 2) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_HOLD_TIME),
-                    "the router offers a hold time of " + theirs.holdSeconds() + " s: set it to 3 s or more there");
+                    "the router offers a hold time of "
+                            + theirs.holdSeconds()
+                            + " s: set it to at least 3 s on the router");
         }
         Predicate<Class<? extends Capability>> both = kind -> ours.has(kind) && theirs.has(kind);
         List<IpFamily> families = Arrays.stream(IpFamily.values())
@@ -93,14 +96,15 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
     private void checkAsn(long asn, boolean internal) throws BadMessageException {
         String setting = switch (peer.remoteAsn()) {
             case RemoteAsn.Exactly(long expected) -> asn == expected ? "" : "peerASN is " + expected;
-            case RemoteAsn.Dynamic.INTERNAL -> internal ? "" : "dynamicASN is internal and our ASN is " + ours.asn();
+            case RemoteAsn.Dynamic.INTERNAL ->
+                internal ? "" : "dynamicASN is internal and the local ASN is " + ours.asn();
             case RemoteAsn.Dynamic.EXTERNAL ->
-                !internal && asn != 0 ? "" : "dynamicASN is external and our ASN is " + ours.asn();
+                !internal && asn != 0 ? "" : "dynamicASN is external and the local ASN is " + ours.asn();
         };
         if (!setting.isEmpty()) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_ASN),
-                    setting + ", but the router says that its ASN is " + asn + ": change one of them");
+                    setting + ", but the router reports ASN " + asn + ": change one of them");
         }
     }
 
@@ -108,31 +112,40 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
     String explain(Notification notification, int routes) {
         String meaning = switch (notification.error()) {
             case BAD_ASN ->
-                "the router expects another ASN than " + ours.asn()
-                        + " from this node: change myASN (or localASN), or the neighbour's ASN on the router";
+                "the router does not expect ASN "
+                        + ours.asn()
+                        + " from this node: change myASN (or localASN), or the neighbor's ASN on the router";
             case BAD_IDENTIFIER ->
-                "the router refuses the router ID " + IpAddress.ofV4(ours.identifier())
-                        + ": give each node a routerID of its own, or leave it out";
-            case BAD_HOLD_TIME -> "the router refuses a hold time of " + ours.holdSeconds() + " s: raise holdTime";
+                "the router rejected the router ID "
+                        + IpAddress.ofV4(ours.identifier())
+                        + ": give each node a unique routerID, or omit the field";
+            case BAD_HOLD_TIME -> "the router rejected a hold time of " + ours.holdSeconds() + " s: increase holdTime";
             case UNSUPPORTED_PARAMETER ->
-                "the router knows no capabilities; the next attempt is without them, for IPv4 only";
+                "the router does not support capabilities; the next attempt omits them and carries only"
+                        + " IPv4 routes";
             case UNSUPPORTED_CAPABILITY ->
-                "the router misses a capability: activate IPv4 or IPv6 unicast for this neighbour there";
+                "the router reported an unsupported capability: enable IPv4 or IPv6 unicast for this"
+                        + " neighbor on the router";
             case HOLD_TIMER_EXPIRED ->
-                "the router heard nothing from this node within the hold time: check the link, or raise holdTime";
+                "the router received nothing from this node within the hold time: check the link, or"
+                        + " increase holdTime";
             case PREFIX_LIMIT ->
-                "the router takes fewer prefixes than the " + routes
-                        + " that this node sends: raise its limit, or aggregate with aggregationLength";
+                "the router's prefix limit is lower than the "
+                        + routes
+                        + " that this node sends: raise the limit, or aggregate with aggregationLength";
             case SHUTDOWN -> "the session was shut down on the router";
             case DECONFIGURED ->
-                "the router is stopping, or " + local.address() + " is no longer one of its neighbours";
-            case RESET, CONFIGURATION_CHANGED -> "the router has reset the session";
+                "the router is shutting down, or " + local.address() + " is no longer configured as a neighbor";
+            case RESET, CONFIGURATION_CHANGED -> "the router reset the session";
             case REJECTED, COLLISION ->
-                "the router rejects a session from " + local.address()
-                        + ": add it as a neighbour; if another program on this node, such as the network plugin, has one already, use another sourceAddress";
+                "the router rejected a session from "
+                        + local.address()
+                        + ": add that address as a neighbor; if another BGP daemon on this node, such as the"
+                        + " network plugin, already has a session, use a different sourceAddress";
             case BFD_DOWN ->
-                "the router's BFD found the path dead: check the link, or raise the intervals of the BFDProfile";
-            default -> "the router has ended the session: its log says why";
+                "BFD on the router detected a path failure: check the link, or increase the intervals in"
+                        + " the BFDProfile";
+            default -> "the router closed the session: see the router's log for the reason";
         };
         String text = notification.text();
         return meaning + " (NOTIFICATION " + notification + (text.isEmpty() ? "" : ", \"" + text + "\"") + ")";

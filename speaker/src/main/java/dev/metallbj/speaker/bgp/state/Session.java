@@ -213,9 +213,9 @@ public final class Session {
         if (state == SessionState.ESTABLISHED) {
             // A router that closes with UPDATEs unread resets the connection, which may swallow its NOTIFICATION.
             String hint = now - establishedAt < SECOND
-                    ? " as soon as it got routes: see its log, and its limit of prefixes"
+                    ? " as soon as it received routes: check its log and its prefix limit"
                     : "";
-            fail(Kind.DOWN, Optional.empty(), "the router has closed the connection" + hint, now);
+            fail(Kind.DOWN, Optional.empty(), "the router closed the connection" + hint, now);
         } else if (state.isConnected() && reasonIsFromRouter) {
             // For a while after an error, routers hang up without a word.
             failByRouter(Optional.empty(), reason, now);
@@ -223,9 +223,10 @@ public final class Session {
             fail(
                     Kind.REFUSED,
                     Optional.empty(),
-                    "the router closes the connection without a word: check that "
+                    "the router closed the connection without sending a message: check that "
                             + handshake.orElseThrow().local().address()
-                            + " is one of its neighbours and not shut down; after an error some routers refuse for minutes",
+                            + " is configured as a neighbor and is not shut down; after an error, some routers"
+                            + " reject connections for several minutes",
                     now);
         }
     }
@@ -235,7 +236,7 @@ public final class Session {
         if (state == SessionState.ESTABLISHED) {
             fail(
                     ErrorCode.BFD_DOWN,
-                    "BFD found the path dead: check the link, or raise the intervals of the BFDProfile",
+                    "BFD detected a path failure: check the link, or increase the intervals in the BFDProfile",
                     now);
         }
     }
@@ -274,7 +275,8 @@ public final class Session {
             if (type == MessageType.ROUTE_REFRESH) {
                 message.refreshedFamily().ifPresent(rib::refresh);
             } else if (type == MessageType.UPDATE && ++updatesReceived == MANY_UPDATES) {
-                warn("the router sends many routes, and none of them is used: export nothing to the nodes");
+                warn("the router sends many routes, which the speaker ignores: configure the router to"
+                        + " export no routes to the nodes");
             }
         }
         holdUntil = patience().isZero() ? NEVER : now + patience().toNanos();
@@ -287,7 +289,7 @@ public final class Session {
     private void expect(boolean holds, MessageType type, ErrorCode otherwise) throws BadMessageException {
         if (!holds) {
             throw new BadMessageException(
-                    Notification.of(otherwise), "the router sent " + type + " in the state " + state);
+                    Notification.of(otherwise), "the router sent an unexpected " + type + " in state " + state);
         }
     }
 
@@ -312,7 +314,7 @@ public final class Session {
                 "from " + handshake.orElseThrow().local().address() + ", hold time "
                         + agreement.hold().toSeconds() + " s"));
         if (peer.gracefulRestart() && !agreement.gracefulRestart()) {
-            warn("enableGracefulRestart has no effect: switch graceful restart on at the router too");
+            warn("enableGracefulRestart has no effect: enable graceful restart on the router too");
         }
         rib.begin(agreement);
     }
@@ -331,15 +333,17 @@ public final class Session {
         } else if (now >= holdUntil) {
             fail(
                     ErrorCode.HOLD_TIMER_EXPIRED,
-                    "nothing came from the router for " + patience().toSeconds()
-                            + " s: check the link; a router that is not on it needs multihop for this neighbour",
+                    "nothing received from the router for "
+                            + patience().toSeconds()
+                            + " s: check the link; a router that is not directly connected needs multihop enabled"
+                            + " for this neighbor",
                     now);
         } else if (now >= keepaliveAt
                 && !urgent.isEmpty()
                 && now - sentAt > Math.max(SEND_HOLD, 2 * agreement.hold().toNanos())) {
             fail(
                     ErrorCode.SEND_HOLD_TIMER_EXPIRED,
-                    "the router does not read what it is sent: check its load, and the MTU of the path",
+                    "the router is not reading from the connection: check its load and the path MTU",
                     now);
         } else if (now >= keepaliveAt) {
             keepAlive(now);
@@ -372,7 +376,7 @@ public final class Session {
     public void remove() {
         end(
                 Optional.of(Notification.of(ErrorCode.DECONFIGURED)),
-                "the BGPPeer is deleted or no longer selects this node");
+                "the BGPPeer was deleted or no longer selects this node");
     }
 
     private void end(Optional<Notification> notification, String why) {

@@ -33,7 +33,7 @@ public final class MessageReader {
         if (partial.getLong(0) != -1 || partial.getLong(8) != -1) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_MARKER),
-                    "what answers does not speak BGP: check peerAddress and peerPort");
+                    "the peer's response is not BGP: check peerAddress and peerPort");
         }
         int code = Byte.toUnsignedInt(partial.get(TYPE_AT));
         Optional<MessageType> type = MessageType.of(code);
@@ -43,11 +43,10 @@ public final class MessageReader {
         if (length < Message.HEADER || length > Message.LONGEST || !fits) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_LENGTH, (byte) (length >> 8), (byte) length),
-                    "the router sent a message of type " + code + " with the illegal length " + length);
+                    "the router sent a message of type " + code + " with invalid length " + length);
         }
         return type.orElseThrow(() -> new BadMessageException(
-                Notification.of(ErrorCode.BAD_TYPE, (byte) code),
-                "the router sent a message of the unknown type " + code));
+                Notification.of(ErrorCode.BAD_TYPE, (byte) code), "the router sent a message of unknown type " + code));
     }
 
     private boolean fill(ByteBuffer input, int length) {

@@ -102,7 +102,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         if (version != VERSION) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_VERSION, (byte) 0, VERSION),
-                    "the router speaks BGP version " + version + ", and 4 is needed");
+                    "the router uses BGP version " + version + ", but version 4 is required");
         }
         long asn = body.getChar();
         int hold = body.getChar();
@@ -112,7 +112,8 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
             capabilities = readParameters(body);
         } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
             throw new BadMessageException(
-                    Notification.of(ErrorCode.MALFORMED_OPEN), "the router sent an OPEN whose lengths do not add up");
+                    Notification.of(ErrorCode.MALFORMED_OPEN),
+                    "the router sent an OPEN with inconsistent length fields");
         }
         for (Capability one : capabilities) {
             if (one instanceof FourOctetAsn(long wide)) {

@@ -75,20 +75,30 @@ public final class DataPathJudge {
             add(
                     Risk.IPVS_WITHOUT_STRICT_ARP,
                     owner,
-                    "the kernel answers ARP on " + String.join(", ", on) + " for " + named(answered) + ", because "
-                            + owner + " has it and arp_ignore is "
+                    "the kernel replies to ARP on "
+                            + String.join(", ", on)
+                            + " for "
+                            + named(answered)
+                            + ", because the address is assigned to "
+                            + owner
+                            + " and arp_ignore is "
                             + situation.settings(on.first()).arpIgnore()
-                            + ": every node with these settings answers, and clients reach any of them",
+                            + ": every node with these settings replies, so clients may reach any of them",
                     "Set ipvs.strictARP: true in kube-proxy's configuration, or net.ipv4.conf.all.arp_ignore=1");
         } else {
             add(
                     Risk.KERNEL_ANSWERS,
                     owner,
-                    "the kernel itself answers on " + String.join(", ", on) + " for " + named(answered) + ", because "
-                            + owner + " has it: two nodes answer when another node announces it",
+                    "the kernel itself replies on "
+                            + String.join(", ", on)
+                            + " for "
+                            + named(answered)
+                            + ", because the address is assigned to "
+                            + owner
+                            + ": two nodes reply when another node announces it",
                     on.contains(owner)
-                            ? "Remove it from the interface or from the pool"
-                            : "Set net.ipv4.conf.all.arp_ignore=1, or remove it from the interface");
+                            ? "Remove the address from the interface or from the pool"
+                            : "Set net.ipv4.conf.all.arp_ignore=1, or remove the address from the" + " interface");
         }
     }
 
@@ -178,14 +188,14 @@ public final class DataPathJudge {
                     Risk.OTHER_NETWORK,
                     pool.name(),
                     where
-                            + ", and its addresses are in no subnet there: clients reach them only if their router has a route"
-                            + " for them to that segment",
-                    "Without such a route it is the wrong VLAN, or the wrong interface in the advertisement");
+                            + ", but its addresses are outside the subnets configured there: clients can reach them"
+                            + " only if their router has a route for them to that segment",
+                    "If there is no such route, check the VLAN and the interfaces in the L2Advertisement");
         } else {
             add(
                     Risk.NO_ADDRESS,
                     pool.name(),
-                    where + ", which has no IPv4 address: replies to clients leave by another interface",
+                    where + ", which has no IPv4 address: replies to clients leave through another interface",
                     "Give the interface an address, unless there is a route for the replies");
         }
     }

@@ -56,7 +56,7 @@ final class FieldReader {
                 && value.intValue() >= min
                 && value.intValue() <= max;
         if (!isInside) {
-            refuse(name, value, "a whole number from " + min + " to " + max, String.valueOf(fallback));
+            refuse(name, value, "an integer from " + min + " to " + max, String.valueOf(fallback));
             return fallback;
         }
         return value.intValue();
@@ -88,8 +88,8 @@ final class FieldReader {
 
     /** Complains about all fields that nobody has asked for. */
     void finish() {
-        fields.forEach((name, value) -> problems.accept(shortened(name)
-                + ": unknown field, ignored; fields have the names of memberlist's parameters, such as ProbeInterval"));
+        fields.forEach((name, value) -> problems.accept(
+                shortened(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
     }
 
     /** As the user would write it. */

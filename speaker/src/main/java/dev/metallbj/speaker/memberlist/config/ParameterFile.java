@@ -70,7 +70,7 @@ final class ParameterFile {
         } catch (NoSuchFileException none) {
             return mapper.createObjectNode();
         } catch (JsonProcessingException malformed) {
-            problems.accept("is not JSON (" + firstLine(malformed) + "); " + wanted);
+            problems.accept("is not valid JSON (" + firstLine(malformed) + "); " + wanted);
         } catch (IOException unreadable) {
             problems.accept("cannot be read (" + unreadable + "); " + wanted);
         }

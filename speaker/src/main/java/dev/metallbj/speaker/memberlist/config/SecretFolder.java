@@ -37,9 +37,15 @@ final class SecretFolder {
     }
 
     private static String line(String folder, String problem) {
-        return "--ml-secret-key-path=" + folder + ": " + problem
-                + "; mount the memberlist Secret as this directory, with its key " + FILE
-                + ". The controller creates that Secret (its --ml-secret-name; with the chart, <release>-memberlist): check that it is running, and that"
-                + " this Pod mounts a Secret of the same name. Without --ml-secret-key-path speakers do not encrypt, and those that do ignore them";
+        return "--ml-secret-key-path="
+                + folder
+                + ": "
+                + problem
+                + "; mount the memberlist Secret, with its key "
+                + FILE
+                + ", at this directory. The controller creates that Secret (--ml-secret-name;"
+                + " <release>-memberlist with the chart): check that the controller is running and that"
+                + " this Pod mounts a Secret with the same name. A speaker without --ml-secret-key-path"
+                + " does not encrypt gossip, and speakers that do encrypt ignore it";
     }
 }

@@ -46,7 +46,9 @@ class DataPathJudgeTest {
         addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("198.51.100.200"), 32));
         assertEquals(List.of("kernel_answers lo"), keys());
         String message = judge().getFirst().message();
-        assertTrue(message.contains("on eth0, eth1 for 198.51.100.200 of pool one, because lo has it"), message);
+        assertTrue(
+                message.contains("on eth0, eth1 for 198.51.100.200 of pool one, because the address is assigned to lo"),
+                message);
         assertTrue(message.contains("arp_ignore=1"), message);
         for (int harmless : new int[] {1, 2, 3, 8}) {
             ignoreArp(harmless);

@@ -137,10 +137,10 @@ final class GossipSettingsTest {
                 "GossipNodes|0|from 1 to 100",
                 "GossipNodes|-3|from 1 to 100",
                 "GossipNodes|101|from 1 to 100",
-                "GossipNodes|3.5|a whole number",
-                "GossipNodes|99999999999999999999|a whole number",
-                "GossipNodes|\"3\"|a whole number",
-                "GossipNodes|[3]|a whole number",
+                "GossipNodes|3.5|an integer",
+                "GossipNodes|99999999999999999999|an integer",
+                "GossipNodes|\"3\"|an integer",
+                "GossipNodes|[3]|an integer",
                 "IndirectChecks|-1|from 0 to 100",
                 "UDPBufferSize|511|from 700 to 65507",
                 "UDPBufferSize|65508|from 700 to 65507",
@@ -269,7 +269,7 @@ final class GossipSettingsTest {
         assertTrue(line.startsWith("--ml-secret-key-path=" + folder + ": "), line);
         assertTrue(
                 line.contains(folder.resolve("secretkey").toString())
-                        && line.contains("mount the memberlist Secret as this directory"),
+                        && line.contains("mount the memberlist Secret, with its key secretkey, at this directory"),
                 line);
         assertFalse(line.contains("\n"));
     }
