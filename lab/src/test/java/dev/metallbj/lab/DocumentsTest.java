@@ -29,12 +29,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the documents say is what the programs do: every flag, every Kubernetes event, every log event; and every link leads somewhere.
+ * Checks that the manual lists every flag, Event reason and log event of the controller and the speaker, that its links
+ * resolve, and that its YAML blocks parse.
  *
- * <p>With {@code -Ddocs.update=true} the tables of flags are written anew.
+ * <p>With {@code -Ddocs.update=true}, the test regenerates the flag tables.
  */
 class DocumentsTest {
-    private static final String PAGE = "docs/reference/operations.md";
+    private static final String FLAGS_PAGE = "docs/reference/flags.md";
+    private static final String EVENTS_PAGE = "docs/reference/events.md";
     private static final String END = "<!-- end -->";
 
     /** Besides those in docs. */
@@ -72,7 +74,7 @@ class DocumentsTest {
     void everyFlagIsThere() throws Exception {
         String controller = help(Controller.class);
         String speaker = help(Speaker.class);
-        Path file = ProjectFiles.get(PAGE);
+        Path file = ProjectFiles.get(FLAGS_PAGE);
         String page = Files.readString(file);
         String wanted = replace(page, "flags controller", flags(controller));
         wanted = replace(wanted, "flags speaker", flags(speaker));
@@ -82,7 +84,7 @@ class DocumentsTest {
             Files.writeString(file, wanted);
             return;
         }
-        assertEquals(wanted, page, PAGE + " is not what --help says; run this test with -Ddocs.update=true");
+        assertEquals(wanted, page, FLAGS_PAGE + " does not match --help; run this test with -Ddocs.update=true");
     }
 
     @Test
@@ -179,9 +181,9 @@ class DocumentsTest {
         return withoutBlocks(page).replaceAll("`[^`\\n]*`", "");
     }
 
-    /** The names in the first column of the table that follows the mark. */
+    /** Returns the names in the first column of the tables between the marker and the next end marker. */
     private static Set<String> named(String mark) throws IOException {
-        String page = Files.readString(ProjectFiles.get(PAGE));
+        String page = Files.readString(ProjectFiles.get(EVENTS_PAGE));
         int begin = page.indexOf(mark);
         assertTrue(begin >= 0, mark);
         Set<String> names = new TreeSet<>();
@@ -208,7 +210,8 @@ class DocumentsTest {
     }
 
     private static List<String> flags(String help) {
-        List<String> rows = new ArrayList<>(List.of("| flag | default | environment | |", "|---|---|---|---|"));
+        List<String> rows = new ArrayList<>(
+                List.of("| Flag | Default | Environment variable | Description |", "|---|---|---|---|"));
         Matcher flag = FLAG.matcher(help.substring(0, help.indexOf("  --help")));
         while (flag.find()) {
             String value = flag.group(2) == null ? "" : flag.group(2);
@@ -227,8 +230,8 @@ class DocumentsTest {
     }
 
     private static List<String> ignored(String help) {
-        List<String> rows = new ArrayList<>(List.of("| flag | |", "|---|---|"));
-        Matcher flag = IGNORED.matcher(help.substring(help.indexOf("Accepted without effect:")));
+        List<String> rows = new ArrayList<>(List.of("| Flag | Why it has no effect |", "|---|---|"));
+        Matcher flag = IGNORED.matcher(help.substring(help.indexOf("Accepted for compatibility, with no effect:")));
         while (flag.find()) {
             rows.add("| `--" + flag.group(1) + "` | " + flag.group(2) + " |");
         }
