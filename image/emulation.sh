@@ -22,12 +22,15 @@ download_jdk() { # download_jdk ARCHITECTURE
 
 # Replaces the java command in HOME with a wrapper that runs it under emulation, with the base image's libraries.
 emulate_java() { # emulate_java ARCHITECTURE HOME BASE.tar
-  local java=$2/java/bin/java root=$work/root
+  local java=$2/java/bin/java root=$work/root cpu=max
+  # The default CPU model has pointer authentication, whose emulation more than doubles the startup time.
+  [ "$1" != arm64 ] || cpu=cortex-a72
   rm -rf "$root"
   mkdir "$root"
   tar -xf "$3" -C "$root"
   mv "$java" "$java.$1"
-  printf '#!/bin/sh\nexec qemu-%s-static -L %s %s "$@"\n' "$(kernel_name "$1")" "$root" "$java.$1" >"$java"
+  printf '#!/bin/sh\nexec qemu-%s-static -cpu %s -L %s %s "$@"\n' \
+    "$(kernel_name "$1")" "$cpu" "$root" "$java.$1" >"$java"
   chmod 755 "$java"
   # The start scripts detect the architecture from their shell, which is not emulated.
   # sed -i writes a new file, so the hard-linked copy in the build context is unchanged.

@@ -41,7 +41,7 @@ mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
 if [ ! -e "$dir/image.tar" ]; then
-  echo "building release $commit (about two minutes)" >&2
+  echo "building release $commit (a minute or two)" >&2
   rm -rf "$source" "$dir/chart"
   mkdir "$source"
   git archive "$commit" | tar -x -C "$source"
