@@ -59,4 +59,68 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- `make test`: the public API must stay compatible with the last release. Needs the git history. -->
+    <profile>
+      <id>integration</id>
+      <properties>
+        <api.baseline.commit>f5da388bab771ab56f6781489748289f419f9f84</api.baseline.commit>
+        <api.baseline.jar>${project.build.directory}/api-baseline/${api.baseline.commit}.jar</api.baseline.jar>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>api-baseline</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>pre-integration-test</phase>
+                <configuration>
+                  <executable>${java.launcher}</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>src/build/ApiBaseline.java</argument>
+                    <argument>${api.baseline.commit}</argument>
+                    <argument>${api.baseline.jar}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.24.2</version>
+            <executions>
+              <execution>
+                <id>api-compatibility</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${api.baseline.jar}</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <onlyModified>true</onlyModified>
+                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                  </parameter>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

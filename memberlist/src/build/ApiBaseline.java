@@ -1,0 +1,63 @@
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
+import javax.tools.ToolProvider;
+
+/**
+ * Builds the library's jar as of an earlier commit, for japicmp to compare with. Does nothing if the jar exists.
+ *
+ * <p>Usage, in the module's directory: {@code java -cp DEPENDENCIES ApiBaseline.java COMMIT JAR}. This is a Java source
+ * file rather than a shell script so that it compiles with the JDK that Maven's toolchain selected.
+ */
+final class ApiBaseline {
+    public static void main(String[] args) throws IOException, InterruptedException {
+        String commit = args[0];
+        Path jar = Path.of(args[1]).toAbsolutePath();
+        if (Files.exists(jar)) {
+            return;
+        }
+        Files.createDirectories(jar.getParent());
+        Path sources = jar.resolveSibling("sources.zip");
+        Process git = new ProcessBuilder("git", "archive", "--output=" + sources, commit, "src/main/java")
+                .inheritIO()
+                .start();
+        if (git.waitFor() != 0) {
+            fail("cannot read commit " + commit + ", the baseline of the memberlist API check; in a shallow clone,"
+                    + " run: git fetch --unshallow");
+        }
+        // Renamed only when complete, so that an interrupted build leaves no partial baseline.
+        Path partial = jar.resolveSibling("partial.jar");
+        Files.deleteIfExists(partial);
+        if (!compile(sources, partial)) {
+            fail("cannot compile the memberlist library of commit " + commit + "; see the errors above");
+        }
+        Files.move(partial, jar);
+    }
+
+    private static boolean compile(Path sourceZip, Path jar) throws IOException {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        try (FileSystem sources = FileSystems.newFileSystem(sourceZip);
+                FileSystem classes = FileSystems.newFileSystem(jar, Map.of("create", true));
+                StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
+                Stream<Path> paths = Files.walk(sources.getPath("/"))) {
+            files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes.getPath("/")));
+            List<Path> javaFiles =
+                    paths.filter(path -> path.toString().endsWith(".java")).toList();
+            return compiler.getTask(null, files, null, null, null, files.getJavaFileObjectsFromPaths(javaFiles))
+                    .call();
+        }
+    }
+
+    private static void fail(String message) {
+        System.err.println("error: " + message);
+        System.exit(1);
+    }
+}
