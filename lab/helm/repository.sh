@@ -10,13 +10,13 @@ for processor in "${processors[@]}"; do
   case "$processor" in
     386 | amd64 | arm | arm64 | loong64 | mips64le | ppc64le | riscv64 | s390x) ;;
     *)
-      echo "$0: PROCESSORS: \"$processor\" is no processor as Kubernetes names it (kubernetes.io/arch), such as amd64 or arm64, with blanks between" >&2
+      echo "$0: PROCESSORS: \"$processor\" is not a CPU architecture. Use values of the label kubernetes.io/arch, such as amd64 or arm64, separated by spaces." >&2
       exit 2
       ;;
   esac
 done
 if [ ${#processors[@]} -gt 0 ] && [ -z "$image" ]; then
-  echo "$0: PROCESSORS says what IMAGE is made for, and there is no IMAGE" >&2
+  echo "$0: PROCESSORS lists the CPU architectures of IMAGE, but IMAGE is not set. Set it, or unset PROCESSORS." >&2
   exit 2
 fi
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.chart;
 
+import dev.metallbj.lab.project.ProjectFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 final class ChartCluster implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
     static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final String IMAGE = "localhost/metallb-java:0.1.0";
+    private static final String IMAGE = "localhost/metallb-java:" + ProjectFiles.version();
 
     private final ApiServer server = ApiServer.builder().startOnLoopback();
     private final Helm helm;

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.chart;
 
+import dev.metallbj.lab.project.ProjectFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,15 +29,15 @@ class ImagesIT {
     /** The originals' defaults say nothing but "the program's own image". */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.15.3}}                 | localhost/metallb-java:0.1.0
-            speaker: {image: {repository: quay.io/metallb/speaker, tag: main}}                    | localhost/metallb-java:0.1.0
-            speaker: {image: {repository: "quay.io/metallb/speaker:v0.13.7"}}                     | localhost/metallb-java:0.1.0
-            speaker: {image: {tag: v0.14.9}}                                                      | localhost/metallb-java:0.1.0
+            speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.15.3}}                 | localhost/metallb-java:VERSION
+            speaker: {image: {repository: quay.io/metallb/speaker, tag: main}}                    | localhost/metallb-java:VERSION
+            speaker: {image: {repository: "quay.io/metallb/speaker:v0.13.7"}}                     | localhost/metallb-java:VERSION
+            speaker: {image: {tag: v0.14.9}}                                                      | localhost/metallb-java:VERSION
             {image: {repository: r.example/a, tag: 7}, speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.14.9}}} | r.example/a:7
             {image: {repository: r.example/a}, speaker: {image: {tag: v0.14.9}}}                  | r.example/a:v0.14.9
             """)
     void theOriginalsDefaultIsThisProgramsOwn(String values, String image) {
-        assertEquals(image, speakerImage(values));
+        assertEquals(image.replace("VERSION", ProjectFiles.version()), speakerImage(values));
     }
 
     @ParameterizedTest
@@ -79,16 +80,16 @@ class ImagesIT {
     /** This program under whatever name somebody gave to it. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            speaker: {image: {repository: registry.example/you/metallb-java}}                   | registry.example/you/metallb-java:0.1.0
-            speaker: {image: {repository: registry.example/metallb/metallb-java/speaker}}       | registry.example/metallb/metallb-java/speaker:0.1.0
-            speaker: {image: {repository: registry.example/you/metallb}}                        | registry.example/you/metallb:0.1.0
+            speaker: {image: {repository: registry.example/you/metallb-java}}                   | registry.example/you/metallb-java:VERSION
+            speaker: {image: {repository: registry.example/metallb/metallb-java/speaker}}       | registry.example/metallb/metallb-java/speaker:VERSION
+            speaker: {image: {repository: registry.example/you/metallb}}                        | registry.example/you/metallb:VERSION
             speaker: {image: {repository: registry.example/you/metallb-speaker, tag: 0.1.0}}    | registry.example/you/metallb-speaker:0.1.0
-            image: {repository: registry.example/metallb/speaker}                               | registry.example/metallb/speaker:0.1.0
-            {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:0.1.0
+            image: {repository: registry.example/metallb/speaker}                               | registry.example/metallb/speaker:VERSION
+            {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:VERSION
             image: {repository: "registry.example/you/metallb-java@sha256:0123"}                | registry.example/you/metallb-java@sha256:0123
             """)
     void noImageOfThisProgramIsRefused(String values, String image) {
-        assertEquals(image, speakerImage(values));
+        assertEquals(image.replace("VERSION", ProjectFiles.version()), speakerImage(values));
     }
 
     private static String speakerImage(String values) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The chart of a release, whose image is made for some processors only: where the programs go, and what the other nodes are told. */
 @Tag("chart")
 class ProcessorsIT {
+    private static final String CHART_FILE = "metallb-" + ProjectFiles.version() + ".tgz";
     private static final String DEPLOYMENT = "Deployment/metallb-controller";
     private static final String DAEMON_SET = "DaemonSet/metallb-speaker";
     private static final String IMAGE = "registry.example/you/metallb-java:7";
@@ -51,7 +52,7 @@ class ProcessorsIT {
     static void makeRelease() {
         cluster = new ChartCluster(folder);
         release("PROCESSORS=amd64 arm64", IMAGE);
-        release = folder.resolve("metallb-0.1.0.tgz").toString();
+        release = folder.resolve(CHART_FILE).toString();
     }
 
     @Test
@@ -118,7 +119,7 @@ class ProcessorsIT {
     void withoutProcessorsItIsAsInTheSources() {
         Path plain = folder.resolve("plain");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), plain.toString(), IMAGE);
-        Rendered rendered = render(plain.resolve("metallb-0.1.0.tgz").toString(), "");
+        Rendered rendered = render(plain.resolve(CHART_FILE).toString(), "");
         assertEquals(
                 Charts.render(cluster.helm(), folder, "image: {repository: registry.example/you/metallb-java, tag: 7}")
                         .text(),
@@ -131,14 +132,14 @@ class ProcessorsIT {
         String image = "registry.example:5000/you/metallb-java@sha256:" + "0123456789abcdef".repeat(4);
         Path pinned = folder.resolve("pinned");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), pinned.toString(), image);
-        Rendered rendered = render(pinned.resolve("metallb-0.1.0.tgz").toString(), "");
+        Rendered rendered = render(pinned.resolve(CHART_FILE).toString(), "");
         assertEquals(image, rendered.container(DAEMON_SET).path("image").asText());
     }
 
     @Test
     void whatIsNoProcessorIsRefused() {
-        assertTrue(refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is no processor"));
-        assertTrue(refusal("PROCESSORS=amd64", "").contains("there is no IMAGE"));
+        assertTrue(refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
+        assertTrue(refusal("PROCESSORS=amd64", "").contains("IMAGE is not set"));
         String values = "speaker: {affinity: {nodeAffinity: everywhere}}";
         String refusal = Charts.refusal(cluster.helm(), folder, values);
         assertTrue(refusal.contains("at '/speaker/affinity/nodeAffinity'"), refusal);

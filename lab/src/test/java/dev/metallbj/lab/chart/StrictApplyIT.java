@@ -1,5 +1,6 @@
 package dev.metallbj.lab.chart;
 
+import dev.metallbj.lab.project.ProjectFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -155,7 +156,7 @@ class StrictApplyIT {
         assertTrue(
                 old.contains(
                         "controller.image.repository quay.io/metallb/controller refers to MetalLB's default image and is ignored."
-                                + " The metallb-java image is used instead: localhost/metallb-java:0.1.0"),
+                                + " The metallb-java image is used instead: localhost/metallb-java:" + ProjectFiles.version()),
                 old);
         assertTrue(old.contains("speaker.image.tag v0.15.3 refers to MetalLB's default image"), old);
         assertFalse(old.contains("WARNING"), old);
