@@ -35,7 +35,7 @@ cluster: cluster-parts image ## Install the image and chart on a local three-nod
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.Tour $(if $(KEEP),--keep)
 
 ##@ Test
-.PHONY: check test e2e test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
+.PHONY: check test e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
 
 check: toolchain ## Run the unit tests and linters. Needs only a JDK and Maven.
 	@$(MVN) verify
@@ -44,9 +44,19 @@ test: toolchain apiserver helm ## Run the unit and integration tests. The networ
 	@$(PACKAGES) --optional network gossip monitoring browser routers
 	@$(MVN) verify -Pintegration -Dtraining.skip=false
 
-e2e: cluster-parts routers image previous ## Test the image and chart on a cluster with real kubelets.
+e2e: ## Test the image and chart with real kubelets: as root on a local cluster, otherwise on k3s in Docker.
+	@$(MAKE) $(if $(filter 0,$(shell id -u)),e2e-cluster,e2e-k3s)
+
+e2e-cluster: cluster-parts routers image previous
 	@$(PACKAGES) emulation
 	@$(MVN) verify -Pe2e -DskipUnitTests
+
+e2e-k3s: docker helm sbom
+	@image/build.sh --context
+	@version=$$(lab/setup/version.sh) \
+		&& docker build --tag "localhost/metallb-java:$$version" --file image/Containerfile target/image/context \
+		&& docker save --output "target/image/metallb-java-$$version.tar" "localhost/metallb-java:$$version"
+	@$(MVN) verify -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
 
 test-release: cluster-parts release-images ## Test the arm64 image, publishing, and the upgrade from the oldest release.
 	@lab/previous/build.sh 65ebaca >/dev/null
@@ -146,11 +156,14 @@ release: test-release ## Run test-release, then publish the image, chart and man
 	@release/address.sh '$(REGISTRY)'
 
 # Prerequisites
-.PHONY: toolchain setup network browser routers apiserver trainer helm previous cluster-parts
+.PHONY: toolchain docker setup network browser routers apiserver trainer helm previous cluster-parts
 
 toolchain:
 	@lab/setup/jdk.sh >/dev/null
 	@command -v mvn >/dev/null || { echo "Maven is missing. Put Maven 3.8.7 or later on the PATH." >&2; exit 2; }
+
+docker:
+	@docker info >/dev/null 2>&1 || { echo "Docker is not available. Run make e2e as root, or start Docker and give your user access to it." >&2; exit 2; }
 
 setup: toolchain
 	@$(PACKAGES) network gossip monitoring
