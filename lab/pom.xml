@@ -86,12 +86,12 @@
             <configuration>
               <target>
                 <dependset>
-                  <srcfileset dir="${maven.multiModuleProjectDirectory}/target/dist/controller/lib"/>
-                  <targetfileset dir="${maven.multiModuleProjectDirectory}/target/dist/controller" includes="aot/*"/>
+                  <srcfileset dir="${maven.multiModuleProjectDirectory}/target/dist/controller/lib" erroronmissingdir="false"/>
+                  <targetfileset dir="${maven.multiModuleProjectDirectory}/target/dist/controller" includes="aot/*" erroronmissingdir="false"/>
                 </dependset>
                 <dependset>
-                  <srcfileset dir="${maven.multiModuleProjectDirectory}/target/dist/speaker/lib"/>
-                  <targetfileset dir="${maven.multiModuleProjectDirectory}/target/dist/speaker" includes="aot/*"/>
+                  <srcfileset dir="${maven.multiModuleProjectDirectory}/target/dist/speaker/lib" erroronmissingdir="false"/>
+                  <targetfileset dir="${maven.multiModuleProjectDirectory}/target/dist/speaker" includes="aot/*" erroronmissingdir="false"/>
                 </dependset>
               </target>
             </configuration>
