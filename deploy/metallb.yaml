@@ -101,7 +101,7 @@ spec:
       jsonPath: .spec.detectMultiplier
     schema:
       openAPIV3Schema:
-        description: "Timers for BFD, which finds a dead path between node and router sooner than BGP does. BGPPeers name it."
+        description: "Defines timers for BFD, which detects a failed path between a node and a router sooner than BGP does. BGPPeers refer to a profile by name."
         type: object
         properties:
           apiVersion:
@@ -113,47 +113,47 @@ spec:
           metadata:
             type: object
           spec:
-            description: The timers.
+            description: The BFD settings.
             type: object
             properties:
               detectMultiplier:
-                description: Packets missed in a row after which the router takes the node for dead. Without it 3.
+                description: Number of consecutive missed packets after which the router considers the node down. Defaults to 3.
                 type: integer
                 format: int64
                 maximum: 255
                 minimum: 2
                 x-kubernetes-preserve-unknown-fields: true
               echoInterval:
-                description: "Accepted, and without effect."
+                description: Accepted for compatibility; has no effect.
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
                 x-kubernetes-preserve-unknown-fields: true
               echoMode:
-                description: "Accepted, but no echo packets are sent. Not for a peer that gets a pool with IPv6 addresses."
+                description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               minimumTtl:
-                description: The lowest TTL that is accepted in a multi-hop session. Without it 254.
+                description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
                 type: integer
                 format: int64
                 maximum: 254
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               passiveMode:
-                description: The node sends nothing before the router has.
+                description: "If true, the node sends no BFD packets until it has received one from the router."
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               receiveInterval:
-                description: "The shortest time between the router's packets, in milliseconds. Without it 300."
+                description: "Minimum interval between packets received from the router, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
                 x-kubernetes-preserve-unknown-fields: true
               transmitInterval:
-                description: "The shortest time between the node's packets, in milliseconds. Without it 300."
+                description: "Minimum interval between packets sent by the node, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
@@ -205,7 +205,7 @@ spec:
       priority: 10
     schema:
       openAPIV3Schema:
-        description: "Announces the addresses of pools by BGP, and selects the nodes, routers and Services for that."
+        description: "Announces the IPs of pools with BGP, and selects the nodes, routers and Services to which that applies."
         type: object
         properties:
           apiVersion:
@@ -217,11 +217,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: "What to announce, from where and to whom. Without it every node announces every pool to every router."
+            description: "Selects what to announce, from which nodes and to which routers. If omitted, every node announces every pool to every router."
             type: object
             properties:
               aggregationLength:
-                description: Prefix length of IPv4 routes. Not shorter than that of the largest block in each entry of the pools.
+                description: Prefix length of IPv4 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
                 format: int64
                 default: 32
@@ -229,7 +229,7 @@ spec:
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               aggregationLengthV6:
-                description: Prefix length of IPv6 routes. Not shorter than that of the largest block in each entry of the pools.
+                description: Prefix length of IPv6 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
                 format: int64
                 default: 128
@@ -237,30 +237,30 @@ spec:
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               communities:
-                description: "Communities of the routes: 64512:100, large:64512:1:2, a name from a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
+                description: "Communities to attach to the routes. Each is a value such as 64512:100 or large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               ipAddressPoolSelectors:
-                description: "IPAddressPools to announce, by their labels. One matching selector is enough."
+                description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -269,7 +269,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -283,7 +283,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -293,37 +293,37 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               ipAddressPools:
-                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. Without either, all pools."
+                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               localPref:
-                description: "The local preference, sent to iBGP peers only; the higher wins. Without it, or with 0, it is 100."
+                description: "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If omitted or 0, 100 is sent."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that announce, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -332,7 +332,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -346,7 +346,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -356,30 +356,30 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               peers:
-                description: Names of the BGPPeers to announce to. None means all.
+                description: "Names of the BGPPeers to announce to. If empty, all peers are used."
                 type: array
                 items:
                   type: string
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               serviceSelectors:
-                description: "Services to announce, by their labels. One matching selector is enough; none means every Service. Not together with aggregation."
+                description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match. Cannot be combined with aggregation."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -388,7 +388,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -402,7 +402,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -471,7 +471,7 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: A router that the nodes announce addresses to by BGP.
+        description: Defines a router to which the nodes announce IPs with BGP.
         type: object
         properties:
           apiVersion:
@@ -483,39 +483,39 @@ spec:
           metadata:
             type: object
           spec:
-            description: "The router, and how the nodes talk to it."
+            description: The router and the settings of its BGP sessions.
             type: object
             properties:
               bfdProfile:
-                description: Name of a BFDProfile. Without it the session has no BFD.
+                description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               connectTime:
-                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and without effect; see dualStackAddressFamily.
+                description: Deprecated and has no effect. Use dualStackAddressFamily.
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
-                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
-                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
                 x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
-                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
@@ -526,49 +526,49 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               holdTime:
-                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               interface:
-                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
-                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               localASN:
-                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               myASN:
-                description: The AS number of the nodes; not 0.
+                description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -577,7 +577,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -591,7 +591,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -601,11 +601,11 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               password:
-                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
-                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
                 properties:
                   name:
@@ -613,7 +613,7 @@ spec:
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                   namespace:
-                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
@@ -636,7 +636,7 @@ spec:
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               routerID:
-                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
@@ -675,7 +675,7 @@ spec:
       jsonPath: .spec.ebgpMultiHop
     schema:
       openAPIV3Schema:
-        description: A router that the nodes announce addresses to by BGP.
+        description: Defines a router to which the nodes announce IPs with BGP.
         type: object
         properties:
           apiVersion:
@@ -687,39 +687,39 @@ spec:
           metadata:
             type: object
           spec:
-            description: "The router, and how the nodes talk to it."
+            description: The router and the settings of its BGP sessions.
             type: object
             properties:
               bfdProfile:
-                description: Name of a BFDProfile. Without it the session has no BFD.
+                description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               connectTime:
-                description: "The longest pause between two attempts to connect: whole seconds, 1s to 65535s. Without it 30s."
+                description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and without effect; see dualStackAddressFamily.
+                description: Deprecated and has no effect. Use dualStackAddressFamily.
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
-                description: Sends IPv4 and IPv6 routes on this session. Otherwise only those of the family of peerAddress.
+                description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
-                description: "Takes the AS number from the router: internal accepts that of the nodes, external any other."
+                description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
                 x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
-                description: The router is in another AS and more than one hop away. Selects multi-hop BFD.
+                description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
                 x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
@@ -730,49 +730,49 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               holdTime:
-                description: "Silence after which the session ends: 3s to 65535s, or 0s for never. Without it three times keepaliveTime, or 90s."
+                description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               interface:
-                description: The node's interface for an unnumbered session. The router is found by its router advertisements.
+                description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
-                description: "Time between two keepalives, at most holdTime. Without it a third of holdTime."
+                description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               localASN:
-                description: "Shown to this router instead of myASN, in the session and in the AS path."
+                description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               myASN:
-                description: The AS number of the nodes; not 0.
+                description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
                 x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
-                description: "Nodes that connect to this router, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                             x-kubernetes-preserve-unknown-fields: true
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -781,7 +781,7 @@ spec:
                             - DoesNotExist
                             x-kubernetes-preserve-unknown-fields: true
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -795,7 +795,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -805,11 +805,11 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
               password:
-                description: "The password for TCP MD5, at most 80 bytes. Whoever may read this object sees it; prefer passwordSecret."
+                description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
-                description: "A Secret of type kubernetes.io/basic-auth with the key password, instead of the field password."
+                description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
                 properties:
                   name:
@@ -817,7 +817,7 @@ spec:
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                   namespace:
-                    description: "Not used: the Secret must be in the namespace of the BGPPeer."
+                    description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
                     x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-preserve-unknown-fields: true
@@ -841,7 +841,7 @@ spec:
                 minimum: 1
                 x-kubernetes-preserve-unknown-fields: true
               routerID:
-                description: "The BGP identifier of the nodes, an IPv4 address. Without it each node takes an address of its own."
+                description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
                 x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
@@ -905,7 +905,7 @@ spec:
       jsonPath: .metadata.annotations.metallb\.io/reason
     schema:
       openAPIV3Schema:
-        description: The state of the BGP session between one node and one router. Written by the speaker on that node.
+        description: Reports the state of the BGP session between one node and one router. Written by the speaker on that node.
         type: object
         properties:
           apiVersion:
@@ -917,26 +917,26 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
-            description: The session.
+            description: The state of the session.
             type: object
             properties:
               bfdStatus:
-                description: "Up, Down, or N/A without a BFDProfile."
+                description: "The BFD state: Up, Down, or N/A if the peer has no BFDProfile."
                 type: string
               bgpStatus:
-                description: "Idle, Connect, Active, OpenSent, OpenConfirm or Established."
+                description: "The BGP state: Idle, Connect, Active, OpenSent, OpenConfirm or Established."
                 type: string
               node:
                 description: The node's name.
                 type: string
               peer:
-                description: "The router: an IPv4 address, an IPv6 address written out with - for :, or the interface of an unnumbered session."
+                description: "The router: an IPv4 address, an expanded IPv6 address with hyphens instead of colons, or the interface of an unnumbered session."
                 type: string
               vrf:
-                description: The VRF; none means the default one.
+                description: The VRF name. Empty means the default VRF.
                 type: string
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
@@ -964,7 +964,7 @@ spec:
       status: {}
     schema:
       openAPIV3Schema:
-        description: "Names for BGP communities, for use in BGPAdvertisements."
+        description: "Defines names for BGP communities, for use in BGPAdvertisements."
         type: object
         properties:
           apiVersion:
@@ -976,21 +976,21 @@ spec:
           metadata:
             type: object
           spec:
-            description: The names.
+            description: The community names to define.
             type: object
             properties:
               communities:
-                description: Each name may be defined once in the namespace.
+                description: The named communities. Each name must be unique in the namespace.
                 type: array
                 items:
                   type: object
                   properties:
                     name:
-                      description: What BGPAdvertisements call the community.
+                      description: The name by which BGPAdvertisements refer to the community.
                       type: string
                       x-kubernetes-preserve-unknown-fields: true
                     value:
-                      description: "Two 16-bit numbers, such as 64512:100, or large: and three 32-bit numbers, such as large:64512:1:2."
+                      description: "A standard community of two 16-bit numbers, such as 64512:100, or a large community of three 32-bit numbers, such as large:64512:1:2."
                       type: string
                       x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-preserve-unknown-fields: true
@@ -1037,7 +1037,7 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
-        description: Whether the controller or a speaker can use the current configuration. Each of them writes its own.
+        description: Reports whether the controller or a speaker can use the current configuration. Each component writes its own ConfigurationState.
         type: object
         properties:
           apiVersion:
@@ -1049,14 +1049,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
-            description: What the component reports about the configuration.
+            description: The configuration status that the component reports.
             type: object
             properties:
               conditions:
-                description: "The same as conditions, for each part of the component."
+                description: "The status of each part of the component, as conditions."
                 type: array
                 items:
                   type: object
@@ -1066,7 +1066,7 @@ spec:
                       type: string
                       format: date-time
                     message:
-                      description: Details for people; may be empty.
+                      description: Human-readable details. May be empty.
                       type: string
                       maxLength: 32768
                     observedGeneration:
@@ -1075,7 +1075,7 @@ spec:
                       format: int64
                       minimum: 0
                     reason:
-                      description: "Reason for the last change, one CamelCase word for programs."
+                      description: "Machine-readable reason for the last transition, in CamelCase."
                       type: string
                       maxLength: 1024
                       minLength: 1
@@ -1102,10 +1102,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               errorSummary:
-                description: "What is wrong: object, field, value and remedy. Empty when nothing is wrong."
+                description: "The configuration errors, each with the object, field, value and suggested fix. Empty if there are no errors."
                 type: string
               result:
-                description: Whether the component can use the configuration.
+                description: Whether the configuration is valid for the component.
                 type: string
                 enum:
                 - Invalid
@@ -1169,7 +1169,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
-        description: "Addresses for Services of type LoadBalancer, and which Services may use them."
+        description: "Defines IP addresses for Services of type LoadBalancer, and which Services may use them."
         type: object
         properties:
           apiVersion:
@@ -1191,34 +1191,34 @@ spec:
                   type: string
                 minItems: 1
               autoAssign:
-                description: Whether addresses are assigned from this pool to Services that request neither the pool nor an address.
+                description: "Whether the controller automatically assigns IPs from this pool. If false, only Services that request the pool or one of its IPs use it."
                 type: boolean
                 default: true
               avoidBuggyIPs:
-                description: "Never assign IPv4 addresses that end in .0 or .255: some old devices take them for network or broadcast addresses."
+                description: "If true, IPv4 addresses that end in .0 or .255 are never assigned. Some old devices mistake them for network or broadcast addresses."
                 type: boolean
                 default: false
               serviceAllocation:
-                description: "Restricts the pool to some Services, and sets its priority. Without it every Service may use the pool."
+                description: "Restricts the pool to certain Services and sets its priority. If omitted, every Service may use the pool."
                 type: object
                 properties:
                   namespaceSelectors:
-                    description: "Namespaces whose Services may use the pool, by their labels. One matching selector is enough."
+                    description: Label selectors for namespaces whose Services may use the pool. A namespace must match at least one selector.
                     type: array
                     items:
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -1226,7 +1226,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -1236,37 +1236,37 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
                       x-kubernetes-map-type: atomic
                   namespaces:
-                    description: "Names of namespaces whose Services may use the pool, in addition to those that match namespaceSelectors. Without either, all namespaces."
+                    description: "Names of namespaces whose Services may use the pool, in addition to those that match namespaceSelectors. If both fields are empty, all namespaces may use it."
                     type: array
                     items:
                       type: string
                   priority:
-                    description: Pools with a lower number are tried first; those with 0 or without a number come last.
+                    description: Pools with a lower value are tried first. Pools with priority 0 or no priority are tried last.
                     type: integer
                     format: int64
                   serviceSelectors:
-                    description: "Services that may use the pool, by their labels. One matching selector is enough; none means every Service."
+                    description: "Label selectors for Services that may use the pool. A Service must match at least one selector. If empty, all Services match."
                     type: array
                     items:
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -1274,7 +1274,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -1284,7 +1284,7 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
@@ -1296,7 +1296,7 @@ spec:
             type: object
             properties:
               assigned:
-                description: Number of addresses of both families assigned to Services.
+                description: Total number of IPv4 and IPv6 addresses assigned to Services.
                 type: integer
                 format: int64
               assignedIPv4:
@@ -1308,7 +1308,7 @@ spec:
                 type: integer
                 format: int64
               available:
-                description: Number of free addresses of both families; 9223372036854775807 means that many or more.
+                description: "Total number of free IPv4 and IPv6 addresses, capped at 9223372036854775807."
                 type: integer
                 format: int64
               availableIPv4:
@@ -1316,7 +1316,7 @@ spec:
                 type: integer
                 format: int64
               availableIPv6:
-                description: Number of free IPv6 addresses; 9223372036854775807 means that many or more.
+                description: "Number of free IPv6 addresses, capped at 9223372036854775807."
                 type: integer
                 format: int64
         required:
@@ -1361,7 +1361,7 @@ spec:
       priority: 10
     schema:
       openAPIV3Schema:
-        description: "Announces the addresses of pools by ARP and NDP, and selects the nodes, interfaces and Services for that."
+        description: "Announces the IPs of pools with ARP and NDP, and selects the nodes, interfaces and Services to which that applies."
         type: object
         properties:
           apiVersion:
@@ -1373,31 +1373,31 @@ spec:
           metadata:
             type: object
           spec:
-            description: "What to announce, and from where. Without it every pool is announced, from any node and on every interface."
+            description: "Selects what to announce and from where. If omitted, every pool is announced from any node on all interfaces."
             type: object
             properties:
               interfaces:
-                description: Names of the network interfaces to announce on. None means every interface.
+                description: "Names of the network interfaces to announce on. If empty, all interfaces are used."
                 type: array
                 items:
                   type: string
               ipAddressPoolSelectors:
-                description: "IPAddressPools to announce, by their labels. One matching selector is enough."
+                description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -1405,7 +1405,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -1415,33 +1415,33 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
                   x-kubernetes-map-type: atomic
               ipAddressPools:
-                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. Without either, all pools."
+                description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
               nodeSelectors:
-                description: "Nodes that may announce, by their labels. One matching selector is enough; none means every node."
+                description: "Label selectors for the nodes that may announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -1449,7 +1449,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -1459,32 +1459,32 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
                   x-kubernetes-map-type: atomic
               preferredNodeSelectors:
-                description: Nodes to prefer among those that may announce. The weights of all matching entries are added; the node with the highest sum announces.
+                description: "Preferences among the eligible nodes. A node's score is the sum of the weights of all entries that match it, and the node with the highest score announces."
                 type: array
                 items:
                   type: object
                   properties:
                     preference:
-                      description: Selects the nodes by their labels.
+                      description: Label selector for the preferred nodes.
                       type: object
                       properties:
                         matchExpressions:
-                          description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                          description: "Label requirements. All must be met, in addition to matchLabels."
                           type: array
                           items:
                             type: object
                             properties:
                               key:
-                                description: The label's name.
+                                description: The label key.
                                 type: string
                               operator:
-                                description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                                description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                                 type: string
                                 enum:
                                 - In
@@ -1492,7 +1492,7 @@ spec:
                                 - Exists
                                 - DoesNotExist
                               values:
-                                description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                                description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                                 type: array
                                 items:
                                   type: string
@@ -1502,13 +1502,13 @@ spec:
                             - operator
                           x-kubernetes-list-type: atomic
                         matchLabels:
-                          description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                          description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                           type: object
                           additionalProperties:
                             type: string
                       x-kubernetes-map-type: atomic
                     weight:
-                      description: "Added to the score of each matching node, 1 to 100."
+                      description: Weight from 1 to 100 that is added to the score of each matching node.
                       type: integer
                       format: int32
                       maximum: 100
@@ -1517,22 +1517,22 @@ spec:
                   - preference
                   - weight
               serviceSelectors:
-                description: "Services to announce, by their labels. One matching selector is enough; none means every Service."
+                description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match."
                 type: array
                 items:
                   type: object
                   properties:
                     matchExpressions:
-                      description: "Requirements on labels; all must be met, as well as those of matchLabels."
+                      description: "Label requirements. All must be met, in addition to matchLabels."
                       type: array
                       items:
                         type: object
                         properties:
                           key:
-                            description: The label's name.
+                            description: The label key.
                             type: string
                           operator:
-                            description: "In: the label has one of the values. NotIn: it has none of them, or does not exist. Exists, DoesNotExist: the label exists or not, whatever its value."
+                            description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
                             enum:
                             - In
@@ -1540,7 +1540,7 @@ spec:
                             - Exists
                             - DoesNotExist
                           values:
-                            description: "At least one for In and NotIn, none for Exists and DoesNotExist."
+                            description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
@@ -1550,7 +1550,7 @@ spec:
                         - operator
                       x-kubernetes-list-type: atomic
                     matchLabels:
-                      description: Labels and their required values; all must match. The value * matches any value of a label that exists.
+                      description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
@@ -1594,7 +1594,7 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: The routers that one node announces a Service to. Written by the speaker on that node.
+        description: Reports the routers to which one node announces a Service. Written by the speaker on that node.
         type: object
         properties:
           apiVersion:
@@ -1606,7 +1606,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
             x-kubernetes-preserve-unknown-fields: true
           status:
@@ -1621,7 +1621,7 @@ spec:
                   rule: self == oldSelf
                 x-kubernetes-preserve-unknown-fields: true
               peers:
-                description: "Names of the BGPPeers that the routes are meant for, whether the session is up or not."
+                description: "Names of the BGPPeers that should receive the routes, whether or not their sessions are established."
                 type: array
                 items:
                   type: string
@@ -1679,7 +1679,7 @@ spec:
       jsonPath: .status.serviceNamespace
     schema:
       openAPIV3Schema:
-        description: "The node and interfaces that a Service is announced from. Written by the speaker on that node, one for each announced Service."
+        description: Reports the node and interfaces that a Service is announced from. The speaker on that node writes one for each Service that it announces.
         type: object
         properties:
           apiVersion:
@@ -1691,14 +1691,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: Not used; may be left out.
+            description: Not used. May be omitted.
             type: object
           status:
             description: Where the Service is announced.
             type: object
             properties:
               interfaces:
-                description: The network interfaces that the Service is announced on; none means all of them.
+                description: The network interfaces that the Service is announced on. Empty means all interfaces.
                 type: array
                 items:
                   type: object
