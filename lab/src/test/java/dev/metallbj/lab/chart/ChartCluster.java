@@ -1,6 +1,5 @@
 package dev.metallbj.lab.chart;
 
-import dev.metallbj.lab.project.ProjectFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -9,6 +8,7 @@ import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.Container;

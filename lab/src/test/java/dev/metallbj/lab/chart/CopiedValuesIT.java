@@ -162,7 +162,9 @@ class CopiedValuesIT {
         assertEquals(Map.of(), wrong);
         for (String workload : List.of("Deployment/metallb-controller", "DaemonSet/metallb-speaker")) {
             JsonNode container = rendered.container(workload);
-            assertEquals("localhost/metallb-java:" + ProjectFiles.version(), container.path("image").asText());
+            assertEquals(
+                    "localhost/metallb-java:" + ProjectFiles.version(),
+                    container.path("image").asText());
             assertEquals("IfNotPresent", container.path("imagePullPolicy").asText());
             boolean https = version.startsWith("0.16");
             assertEquals(https, container.path("args").toString().contains("\"--metrics-secure\""));

@@ -138,7 +138,8 @@ class ProcessorsIT {
 
     @Test
     void whatIsNoProcessorIsRefused() {
-        assertTrue(refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
+        assertTrue(
+                refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
         assertTrue(refusal("PROCESSORS=amd64", "").contains("IMAGE is not set"));
         String values = "speaker: {affinity: {nodeAffinity: everywhere}}";
         String refusal = Charts.refusal(cluster.helm(), folder, values);

@@ -1,12 +1,12 @@
 package dev.metallbj.lab.chart;
 
-import dev.metallbj.lab.project.ProjectFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +156,8 @@ class StrictApplyIT {
         assertTrue(
                 old.contains(
                         "controller.image.repository quay.io/metallb/controller refers to MetalLB's default image and is ignored."
-                                + " The metallb-java image is used instead: localhost/metallb-java:" + ProjectFiles.version()),
+                                + " The metallb-java image is used instead: localhost/metallb-java:"
+                                + ProjectFiles.version()),
                 old);
         assertTrue(old.contains("speaker.image.tag v0.15.3 refers to MetalLB's default image"), old);
         assertFalse(old.contains("WARNING"), old);
