@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Builds the image from target/dist as an OCI archive, target/image/metallb-java-VERSION.tar, with its SBOM next to it.
 #
-# Usage: image/build.sh [--reproducible | --programs]
+# Usage: image/build.sh [--reproducible | --context | --programs]
 #   --reproducible  builds everything except the AOT caches twice and compares the results
+#   --context       builds no image; only prepares target/image/context for docker or podman
 #   --programs      builds no image; installs its contents in target/image/installed/programs for the lab
 #
 # Environment:
@@ -169,6 +170,7 @@ if [ "${1:-}" = --reproducible ]; then
 fi
 [ "$architecture" = "$host" ] || make_base_files # the emulated training run needs its libraries
 add_caches
+[ "${1:-}" != --context ] || exit 0
 if [ "${1:-}" = --programs ]; then
   install_components "$work/installed"
   cp -al "$context/aot/." "$work/installed/opt/metallb/aot"
