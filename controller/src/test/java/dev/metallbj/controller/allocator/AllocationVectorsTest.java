@@ -1,5 +1,6 @@
 package dev.metallbj.controller.allocator;
 
+import org.junit.jupiter.api.BeforeAll;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -33,6 +34,12 @@ class AllocationVectorsTest {
     private static final String NIL = "<nil> in a message: must be class exhausted instead";
     private static final String COUNTERS = "counters of avoidBuggyIPs with a /32, or of 2^62 addresses and more";
     private static final String ONE_CLUSTER_IP = "PreferDualStack with one cluster IP: rest of the case";
+
+    /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
+    @BeforeAll
+    static void skipWithoutVectors() {
+        VectorFile.list("allocation.json", "cases");
+    }
 
     @TestFactory
     Stream<DynamicTest> allocation() throws IOException {

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service;
 
+import org.junit.jupiter.api.BeforeAll;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -44,6 +45,12 @@ class ControllerVectorsTest {
     private static final String KEPT =
             "a Service keeps or gets back an address that it had, which the original takes away though it is free and allowed: rest of the step";
     private static final String REPEATED = "events repeated at every pass";
+
+    /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
+    @BeforeAll
+    static void skipWithoutVectors() {
+        VectorFile.list("controller.json", "cases");
+    }
 
     @TestFactory
     Stream<DynamicTest> controller() throws IOException {

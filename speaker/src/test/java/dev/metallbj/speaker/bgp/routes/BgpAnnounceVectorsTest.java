@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.bgp.routes;
 
+import org.junit.jupiter.api.BeforeAll;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -40,6 +41,12 @@ import org.junit.jupiter.api.TestFactory;
 /** Who announces what to which peer, against MetalLB. It differs in one rule: a clash of local preferences costs no Service its route, and the highest wins. */
 class BgpAnnounceVectorsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
+    @BeforeAll
+    static void skipWithoutVectors() {
+        VectorCases.text("bgp-announce.json");
+    }
 
     @TestFactory
     Stream<DynamicTest> cases() {

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.bgp.state;
 
+import org.junit.jupiter.api.BeforeAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -24,6 +25,12 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Our messages against MetalLB's, and those of real routers against a session. */
 class BgpWireVectorsTest {
+    /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
+    @BeforeAll
+    static void skipWithoutVectors() {
+        VectorCases.text("bgp-wire.json");
+    }
+
     @TestFactory
     Stream<DynamicTest> cases() {
         return VectorCases.of("bgp-wire.json")
