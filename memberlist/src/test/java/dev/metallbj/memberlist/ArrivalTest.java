@@ -83,6 +83,14 @@ class ArrivalTest {
         assertEquals(new Reception(3_000 * MILLI, false, NEW), arrival.reception());
     }
 
+    @Test
+    void restartedProcessLearnsItsOldMetaWhenTheDeadMessageArrivesFirst() {
+        arrival.buried(self(), 5 * MILLI);
+        hear(6, MemberStatus.DEAD, OLD, 4);
+
+        assertEquals(new Reception(6 * MILLI, false, OLD), arrival.reception());
+    }
+
     private void hear(long millis, MemberStatus status, Bytes meta, long listed) {
         NodeState entry =
                 new NodeState("node-1", Bytes.of(ADDRESS.address()), 7946, meta, listed, status, Versions.MEMBERLIST);

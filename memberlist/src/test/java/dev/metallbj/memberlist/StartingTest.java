@@ -115,9 +115,15 @@ class StartingTest {
             Until.holds(SOON, one::toString, () -> one.view().reception().wasLive());
             TestAgent other = group.get(1);
             other.agent.describe(TestAgent.meta(7));
-            Until.holds(SOON, one::toString, () -> one.peer("node-2").meta().equals(TestAgent.meta(7)));
+            // The restarted member may sync with either survivor first, so both must be up to date.
+            List<TestAgent> survivors = List.of(one, group.get(2));
+            for (TestAgent survivor : survivors) {
+                Until.holds(SOON, survivor::toString, () -> survivor.peer("node-2").meta().equals(TestAgent.meta(7)));
+            }
             other.close();
-            Until.holds(SOON, one::toString, () -> one.sees("node-2", MemberStatus.DEAD));
+            for (TestAgent survivor : survivors) {
+                Until.holds(SOON, survivor::toString, () -> survivor.sees("node-2", MemberStatus.DEAD));
+            }
             TestAgent next = group.add("node-2", other.address, Encryption.OFF, Parameters.FAST);
             next.open();
             Until.holds(SOON, next::toString, () -> next.is(Phase.JOINED));
