@@ -152,9 +152,9 @@ class PrometheusIT {
     /** The API server's own will do. */
     private Path certificate() throws IOException {
         Path folder = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
-        Path from = lab.run().folder().resolve("apiserver");
-        Files.copy(from.resolve("apiserver.crt"), folder.resolve("tls.crt"));
-        Files.copy(from.resolve("apiserver.key"), folder.resolve("tls.key"));
+        Path certificate = lab.apiServer().certificateFile();
+        Files.copy(certificate, folder.resolve("tls.crt"));
+        Files.copy(certificate.resolveSibling("apiserver.key"), folder.resolve("tls.key"));
         return folder;
     }
 
