@@ -328,6 +328,10 @@
           <configuration>
             <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <environmentVariables>
+              <!-- Helm, kubectl and etcd have small heaps here, and spend much of their CPU time collecting them. -->
+              <GOGC>400</GOGC>
+            </environmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
