@@ -52,7 +52,7 @@ public final class Tour {
                 .filter(arg -> !arg.equals(KEEP))
                 .findFirst()
                 .map(arg -> "unknown argument \"" + arg + "\"; the only one is " + KEEP)
-                .or(() -> ClusterRequirements.check().map(reason -> "it cannot run on this machine: " + reason));
+                .or(() -> ClusterRequirements.check().map(reason -> "cannot run on this machine: " + reason));
         if (obstacle.isPresent()) {
             System.err.println("cluster: " + obstacle.get());
             return 2;
@@ -69,28 +69,28 @@ public final class Tour {
                 keep(cluster, installation, ip);
             } else {
                 disturb(cluster, installation, ip);
-                story.step("The cluster is taken down", () -> {
+                story.step("Remove the cluster", () -> {
                     cluster.run().close();
-                    return "nothing is left";
+                    return "everything was removed";
                 });
             }
-            screen.print(Style.GOOD, "Done in " + Durations.seconds(story.elapsed()) + "; every step held.");
+            screen.print(Style.GOOD, "Done in " + Durations.seconds(story.elapsed()) + "; all steps passed.");
             return 0;
         } catch (StepFailed e) {
-            screen.print(Style.BAD, "It ends here: a step did not hold. Everything was removed.");
+            screen.print(Style.BAD, "A step failed. The cluster was removed.");
             return 1;
         }
     }
 
     private Cluster open() {
         return story.step(
-                "A cluster: control plane, " + NODES + " nodes with kubelet and containerd, a client on their segment",
+                "Start a cluster: a control plane, " + NODES + " nodes with kubelet and containerd, and a client on their segment",
                 () -> {
                     long begin = System.nanoTime();
                     Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), story::say);
                     Duration took = Duration.ofNanos(System.nanoTime() - begin);
                     if (took.compareTo(UP_LIMIT) > 0) {
-                        story.say("slower than the " + Durations.seconds(UP_LIMIT) + " of a quiet machine");
+                        story.say("slower than the " + Durations.seconds(UP_LIMIT) + " that an idle machine takes");
                     }
                     return cluster;
                 },
@@ -99,12 +99,12 @@ public final class Tour {
 
     /** Ends with an address that is announced. */
     private String install(Installation installation) {
-        story.step("A user's program on two nodes, and a Service of type LoadBalancer", () -> {
+        story.step("Deploy an application on two nodes, with a LoadBalancer Service", () -> {
             installation.applyService();
             return "its Pods are ready, EXTERNAL-IP is pending";
         });
         long begin = System.nanoTime();
-        story.step("helm install --wait, within 100m CPU and 100Mi each, and a pool right after", () -> {
+        story.step("Run helm install --wait with limits of 100m CPU and 100Mi, then create a pool", () -> {
             installation.install("-f", ProjectFiles.get(Installation.LIMITED).toString());
             Duration ready = Duration.ofNanos(System.nanoTime() - begin);
             installation.applyPool();
@@ -132,7 +132,7 @@ public final class Tour {
         drain(disturbances);
         String local = installation.applyLocalService();
         lossless(
-                "kubectl rollout restart of the user's program, with externalTrafficPolicy: Local",
+                "kubectl rollout restart of the application, with externalTrafficPolicy: Local",
                 () -> new Disturbances(cluster, installation, local).rollProgram());
         cutPower(cluster, installation, disturbances);
         uninstall(installation, disturbances);
@@ -145,7 +145,7 @@ public final class Tour {
         ClusterNode node = disturbances.announcer();
         try (StayingUsers users = connect(cluster, installation)) {
             lossless(
-                    "helm upgrade --wait without the limits: both programs are replaced",
+                    "helm upgrade --wait without the limits: both components are replaced",
                     () -> disturbances.upgrade(node));
             lossless("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
             lossless("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
@@ -160,7 +160,7 @@ public final class Tour {
 
     private StayingUsers connect(Cluster cluster, Installation installation) {
         return story.step(
-                "Users who stay connected through an address on each node, with a request every second",
+                "Connect clients through one IP on each node; each sends a request every second",
                 () -> StayingUsers.connect(cluster, installation),
                 StayingUsers::toString);
     }
@@ -184,7 +184,7 @@ public final class Tour {
             story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), Tour::tell);
             Map<String, ClusterNode> entries = users.entries();
             // Kubernetes sends requests to the Pods there a little before they run.
-            story.step("Power again", () -> disturbances.powerOn(node), Tour::tell);
+            story.step("Restore the power", () -> disturbances.powerOn(node), Tour::tell);
             story.step("The connections", () -> {
                 Check.equal("broken connections elsewhere", List.of(), users.brokenElsewhere(node));
                 Check.equal("where the addresses are", entries, users.entries());
@@ -196,7 +196,7 @@ public final class Tour {
     private void uninstall(Installation installation, Disturbances disturbances) {
         String before = installation.kept();
         story.step("helm uninstall", disturbances::uninstall, Tour::tell);
-        story.step("What is kept: definitions, pools, advertisements, the Service's address", () -> {
+        story.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
             Check.equal("what is kept", before, installation.kept());
             return before;
         });
@@ -219,7 +219,7 @@ public final class Tour {
 
     private void keep(Cluster cluster, Installation installation, String ip) {
         story.remark("");
-        story.remark("The cluster stays up until Enter. In another terminal:");
+        story.remark("The cluster stays up until you press Enter. In another terminal:");
         story.command("export KUBECONFIG=" + cluster.apiServer().kubeconfig());
         story.command("alias kubectl=" + cluster.kubectl().program() + " helm="
                 + installation.helm().program());
@@ -229,7 +229,7 @@ public final class Tour {
             story.command("nsenter --all --target $(pgrep -P " + node.pid() + ") # into " + node.name());
         }
         if (!awaitEnter()) {
-            story.remark("(no terminal: ends at once)");
+            story.remark("(standard input is not a terminal; removing the cluster now)");
         }
     }
 
