@@ -364,6 +364,10 @@ public final class ApiServer implements AutoCloseable {
                                 "--authorization-mode=RBAC",
                                 // It wants a service account in each namespace, which a controller-manager would make.
                                 "--disable-admission-plugins=ServiceAccount"));
+        if (!binaries.etcdReportsWatchProgress()) {
+            // Otherwise a watch without a resourceVersion fails with status 500.
+            arguments.add("--feature-gates=WatchList=false");
+        }
         if (audited) {
             arguments.addAll(AuditLog.arguments(folder));
         }

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.apiserver;
 
+import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.BuildScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,11 @@ public record Binaries(Path etcd, Path apiServer, Path kubectl) {
      */
     public static Path cluster() {
         return BuildScript.run(SCRIPT, "--nodes");
+    }
+
+    /** Returns false for conda-forge's etcd 3.4, in which Kubernetes does not use watch progress requests. */
+    boolean etcdReportsWatchProgress() {
+        return !Commands.run(etcd.toString(), "--version").startsWith("etcd Version: 3.4.");
     }
 
     private static Binaries in(Path directory) {

@@ -124,6 +124,7 @@ class PoolReportsIT {
             }
             awaitRow("green", "100,156,100,156,0,0]");
             long seconds = (System.nanoTime() - begin) / 1_000_000_000;
+            ControllerCluster.await("a change on the watch", () -> versions.size() > 1);
             // The first is the state at the beginning of the watch; a round may be on either side of each second.
             assertTrue(versions.size() <= 3 + seconds, versions.size() + " versions in " + seconds + " s");
 
