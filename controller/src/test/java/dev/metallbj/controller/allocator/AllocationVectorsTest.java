@@ -37,7 +37,7 @@ class AllocationVectorsTest {
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
-    static void skipWithoutVectors() {
+    static void skipWithoutVectors() throws IOException {
         VectorFile.list("allocation.json", "cases");
     }
 

@@ -48,7 +48,7 @@ class ControllerVectorsTest {
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
-    static void skipWithoutVectors() {
+    static void skipWithoutVectors() throws IOException {
         VectorFile.list("controller.json", "cases");
     }
 
