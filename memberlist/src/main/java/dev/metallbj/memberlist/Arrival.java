@@ -76,7 +76,9 @@ final class Arrival {
             until = now + MOMENT;
         }
         // A dead message carries no metadata, and it can arrive before the push/pull sync that does.
-        boolean addsMeta = word == Word.GONE && reception.meta().isEmpty() && !meta.orElse(Bytes.EMPTY).isEmpty();
+        boolean addsMeta = word == Word.GONE
+                && reception.meta().isEmpty()
+                && !meta.orElse(Bytes.EMPTY).isEmpty();
         if (now < until && (word.compareTo(strongest) > 0 || addsMeta)) {
             Bytes remembered = word == Word.UNKNOWN ? Bytes.EMPTY : meta.orElse(reception.meta());
             strongest = word;

@@ -118,7 +118,10 @@ class StartingTest {
             // The restarted member may sync with either survivor first, so both must be up to date.
             List<TestAgent> survivors = List.of(one, group.get(2));
             for (TestAgent survivor : survivors) {
-                Until.holds(SOON, survivor::toString, () -> survivor.peer("node-2").meta().equals(TestAgent.meta(7)));
+                Until.holds(
+                        SOON,
+                        survivor::toString,
+                        () -> survivor.peer("node-2").meta().equals(TestAgent.meta(7)));
             }
             other.close();
             for (TestAgent survivor : survivors) {

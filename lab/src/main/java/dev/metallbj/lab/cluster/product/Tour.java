@@ -84,7 +84,8 @@ public final class Tour {
 
     private Cluster open() {
         return story.step(
-                "Start a cluster: a control plane, " + NODES + " nodes with kubelet and containerd, and a client on their segment",
+                "Start a cluster: a control plane, " + NODES
+                        + " nodes with kubelet and containerd, and a client on their segment",
                 () -> {
                     long begin = System.nanoTime();
                     Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), story::say);
