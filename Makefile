@@ -151,16 +151,19 @@ release-images: image
 	@release/image.sh amd64
 	@release/image.sh arm64
 
-release: test-release ## Run test-release, then publish the image, chart and manifests to REGISTRY=registry.example/you.
+release: registry test-release ## Run test-release, then publish the image, chart and manifests to REGISTRY=registry.example/you.
 	@release/publish.sh
 	@release/address.sh '$(REGISTRY)'
 
 # Prerequisites
-.PHONY: toolchain docker setup network browser routers apiserver trainer helm previous cluster-parts
+.PHONY: toolchain registry docker setup network browser routers apiserver trainer helm previous cluster-parts
 
 toolchain:
 	@lab/setup/jdk.sh >/dev/null
 	@command -v mvn >/dev/null || { echo "Maven is missing. Put Maven 3.8.7 or later on the PATH." >&2; exit 2; }
+
+registry:
+	@[ -n "$$REGISTRY" ] || { echo "REGISTRY is not set. Run, for example: make release REGISTRY=registry.example/you" >&2; exit 2; }
 
 docker:
 	@docker info >/dev/null 2>&1 || { echo "Docker is not available. Run make e2e as root, or start Docker and give your user access to it." >&2; exit 2; }

@@ -196,6 +196,8 @@ class ReleaseE2eIT {
                         "publish",
                         List.of(ProjectFiles.get("release/publish.sh").toString()))
                 .withEnvironment(Map.of("REGISTRY", REGISTRY, "PLAIN_HTTP", "1"))
+                // `make release` runs this test with the real registry's credentials in the environment.
+                .withEnvironment(Map.of("REGISTRY_USER", "", "REGISTRY_PASSWORD", ""))
                 .withEnvironment(environment)
                 .in(segment.namespace()));
     }
