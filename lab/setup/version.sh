@@ -14,4 +14,5 @@ poms=(pom.xml)
 while read -r module; do poms+=("$module/pom.xml"); done < <(sed -n 's:^ *<module>\(.*\)</module>$:\1:p' pom.xml)
 sed -i "0,/<version>${version//./\\.}</s//<version>$1</" "${poms[@]}"
 sed -i -E "s/^(version|appVersion): .*/\1: $1/" helm/metallb/Chart.yaml
+sed -i -E "s|^(image: .*):.*|\1:$1|" lab/cluster/original/values.yaml
 echo "$1"

@@ -45,17 +45,7 @@ public final class ChangeOvers {
 
     /** From MetalLB's chart: an upgrade of the release. */
     public Disturbance upgrade() {
-        installation
-                .helm()
-                .run(
-                        "install",
-                        "metallb",
-                        original(),
-                        "-n",
-                        Installation.NAMESPACE,
-                        "--create-namespace",
-                        "--set",
-                        imageValue());
+        installation.helm().run("install", "metallb", original(), "-n", Installation.NAMESPACE, "--create-namespace");
         return watch("metallb-", () -> type(block("chart")));
     }
 
@@ -107,19 +97,8 @@ public final class ChangeOvers {
     private void applyManifests() {
         String rendered = installation
                 .helm()
-                .run(
-                        "template",
-                        "metallb",
-                        original(),
-                        "-n",
-                        Installation.NAMESPACE,
-                        "--set",
-                        "layout=manifests," + imageValue());
+                .run("template", "metallb", original(), "-n", Installation.NAMESPACE, "--set", "layout=manifests");
         CommandLine.run(cluster.kubectl().program(), List.of("apply", "-f", "-"), rendered, environment(), LIMIT);
-    }
-
-    private static String imageValue() {
-        return "image=localhost/metallb-java:" + ProjectFiles.version();
     }
 
     private static String original() {
