@@ -11,11 +11,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard's form, and its way into the chart. What it shows: {@link PrometheusIT}. */
-class DashboardTest {
+@Tag("chart")
+class DashboardIT {
     @TempDir
     Path folder = Path.of("");
 
