@@ -77,6 +77,21 @@
             <id>dist</id>
             <phase>none</phase>
           </execution>
+          <!-- An execution that selects no test would otherwise report the failures of the previous build. -->
+          <execution>
+            <id>stale-summaries</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete>
+                  <fileset dir="${project.build.directory}" includes="failsafe-reports/*summary*.xml"/>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>stale-caches</id>
             <phase>process-classes</phase>
