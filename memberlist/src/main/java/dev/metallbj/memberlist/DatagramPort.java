@@ -14,7 +14,7 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.List;
 
 /** The UDP socket. For the gossip thread. */
-final class DatagramPort implements AutoCloseable {
+final class DatagramPort implements PacketPort {
     private static final int LARGEST_PACKET = 65_535;
     private static final int RECEIVE_BUFFER = 1 << 20;
 
@@ -27,11 +27,6 @@ final class DatagramPort implements AutoCloseable {
 
     /** Outside of the heap, or the JDK would copy through such a buffer of its own. Holds one packet that comes or goes. */
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(LARGEST_PACKET);
-
-    /** Takes one packet, which is valid until the call returns. */
-    interface Receiver {
-        void packet(Endpoint from, byte[] bytes, int length);
-    }
 
     private DatagramPort(
             DatagramChannel channel, SelectionKey key, DatagramEncoder encoder, Nonces nonces, Meter meter) {
@@ -59,8 +54,8 @@ final class DatagramPort implements AutoCloseable {
         }
     }
 
-    /** Bytes of a packet that the envelopes take. */
-    int overhead() {
+    @Override
+    public int overhead() {
         return encoder.overhead();
     }
 
@@ -68,13 +63,13 @@ final class DatagramPort implements AutoCloseable {
         return key.equals(other);
     }
 
-    /** Reads no more; the port stays open. */
-    void silence() {
+    @Override
+    public void silence() {
         key.interestOps(0);
     }
 
-    /** Reads one packet if there is one. An error of the socket counts as none; it shows again at the next turn. */
-    boolean receive(Receiver receiver) {
+    @Override
+    public boolean receive(Receiver receiver) {
         buffer.clear();
         InetSocketAddress from;
         try {
@@ -92,8 +87,8 @@ final class DatagramPort implements AutoCloseable {
         return true;
     }
 
-    /** Sends one packet, or counts that the kernel did not take it: what matters is sent again anyway. */
-    void send(Endpoint to, List<byte[]> parts, boolean crc) {
+    @Override
+    public void send(Endpoint to, List<byte[]> parts, boolean crc) {
         byte[] packet = encoder.encode(parts, crc, nonces.next());
         try {
             buffer.clear().put(packet).flip();

@@ -1,97 +1,33 @@
 package dev.metallbj.memberlist;
 
-import dev.metallbj.memberlist.state.Endpoint;
-import dev.metallbj.memberlist.state.Member;
-import dev.metallbj.memberlist.wire.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.Random;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The gossip thread: waits for sockets, requests and times, and publishes the group. A turn reads the sockets, looks at the news, takes the
- * requests, lets the timers fire, and publishes what changed, in this order. A defect in any of these is logged, and the loop goes on.
- */
-final class GossipLoop implements Runnable {
+/** The gossip thread: waits for sockets, requests and timers, and runs the steps of a {@link GossipEngine}. */
+final class GossipLoop implements AgentHost {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
-
-    private static final long NEVER = Long.MAX_VALUE;
-
-    /** The loop turns at least this often, so that one can see that it does. */
-    private static final long HEARTBEAT = Duration.ofSeconds(5).toNanos();
 
     /** When it wakes up so late, packets have come since it looked at the sockets last. */
     private static final long LATE = Duration.ofMillis(2).toNanos();
 
-    /** A timer with a defect must not eat the CPU. */
-    private static final long AFTER_DEFECT = Duration.ofMillis(100).toNanos();
-
-    /** Of dead peers, some are forgotten after an hour. */
-    private static final long FORGET_EVERY = Duration.ofMinutes(1).toNanos();
-
-    private static final long FIRST_BIND_RETRY = Duration.ofMillis(200).toNanos();
-    private static final int BIND_DOUBLINGS = 4;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private final AgentSettings settings;
-    private final Delegate delegate;
-    private final Meter meter;
-    private final Requests requests;
     private final Selector selector;
-    private final LoopClock clock = LoopClock.startingNow();
-    private final StartRule startRule = new StartRule();
-    private final Confirmation confirmation = new Confirmation();
-    private final Arrival arrival = new Arrival();
-    private final Roster roster;
-    private final Predicate<String> isLive;
-    private final ProblemLog problems;
-    private final CountDownLatch quiet = new CountDownLatch(1);
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile @Nullable Thread thread;
+    private @Nullable DatagramPort udp;
+    private @Nullable Streams streams;
 
-    // Made once: at rest, making them in each turn would be a good part of what it costs.
-    private final Consumer<SelectionKey> reader = this::ready;
-    private final Runnable requestTaker = this::takeRequests;
-    private final Runnable publisher = this::publish;
-
-    private Map<String, InetAddress> peers = Map.of();
-    private boolean peersKnown;
-    private Set<String> nodes = Set.of();
-    private Set<String> successions = Set.of();
-    private Bytes meta = Bytes.EMPTY;
-    private @Nullable OpenMembership membership;
-    private long bindAt;
-    private int bindFailures;
-    private long notBefore;
-    private long seenRevision = -1;
-    private long nextForget = FORGET_EVERY;
-    /** Of what {@link #view} says of the arrival. */
-    private long arrivalRevision;
-
-    private volatile View view;
-    private volatile long dueAt = NEVER;
-
-    GossipLoop(AgentSettings settings, Delegate delegate, Requests requests) {
-        this.settings = settings;
-        this.delegate = delegate;
-        this.meter = delegate.meter();
-        this.requests = requests;
-        this.roster = new Roster(settings.node(), clock);
-        this.isLive = roster::isLive;
-        this.problems = new ProblemLog(meter, delegate::problem, delegate::problems);
-        this.view = view(Map.of());
+    GossipLoop() {
         try {
             this.selector = Selector.open();
         } catch (IOException e) {
@@ -99,329 +35,87 @@ final class GossipLoop implements Runnable {
         }
     }
 
-    View view() {
-        return view;
-    }
-
-    /** See {@link MemberlistAgent#dueAt}. */
-    long dueAt() {
-        return dueAt;
-    }
-
-    /** There are requests. Any thread. */
-    void wake() {
-        selector.wakeup();
-    }
-
-    boolean awaitQuiet(long millis) throws InterruptedException {
-        return quiet.await(millis, TimeUnit.MILLISECONDS);
-    }
-
-    boolean awaitEnd(long millis) throws InterruptedException {
-        return ended.await(millis, TimeUnit.MILLISECONDS);
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
     }
 
     @Override
-    public void run() {
+    public RandomGenerator newRandom() {
+        return new Random(new SecureRandom().nextLong());
+    }
+
+    @Override
+    public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamEvents events) throws IOException {
+        Nonces nonces = new Nonces();
+        DatagramPort packets = DatagramPort.open(settings, selector, nonces, meter);
         try {
-            while (!requests.isClosed()) {
-                guardedTurn();
+            streams = Streams.open(settings, selector, nonces, meter, clock, events);
+        } catch (IOException | RuntimeException e) {
+            packets.close();
+            throw e;
+        }
+        udp = packets;
+        return new Ports(packets, streams);
+    }
+
+    @Override
+    public synchronized void start(GossipEngine engine) {
+        if (thread != null) {
+            throw new IllegalThreadStateException("the memberlist agent was already started");
+        }
+        Thread created = Thread.ofPlatform().daemon().name("gossip").unstarted(() -> run(engine));
+        thread = created;
+        created.start();
+    }
+
+    @Override
+    public void wake() {
+        selector.wakeup();
+    }
+
+    @Override
+    public void awaitEnd(long millis) throws InterruptedException {
+        Thread started = thread;
+        if (started != null) {
+            started.join(millis);
+        }
+    }
+
+    private void run(GossipEngine engine) {
+        Consumer<SelectionKey> reader = key -> ready(engine, key);
+        try (selector) {
+            try {
+                while (!engine.isClosed()) {
+                    engine.step(select(engine, reader));
+                }
+            } finally {
+                engine.close();
             }
         } catch (IOException e) {
             LOG.atError().setCause(e).log("memberlist stopped because its I/O selector failed");
-        } finally {
-            dueAt = NEVER;
-            guarded(this::closePort);
-            guarded(this::closeSelector);
-            quiet.countDown();
-            ended.countDown();
         }
     }
 
-    private void guardedTurn() throws IOException {
-        try {
-            turn();
-        } catch (RuntimeException defect) {
-            defect(defect);
-            notBefore = clock.now() + AFTER_DEFECT;
-        }
-    }
-
-    private void turn() throws IOException {
-        delegate.turned();
-        problems.conclude(clock.now());
-        long due = nextWork();
-        dueAt = due == NEVER || due == nextForget ? NEVER : clock.toNanoTime(due);
-        boolean anyReady = select(due);
-        delegate.turned();
-        boolean anyRequest = requests.takeAny();
-        if (!anyReady && !anyRequest && clock.now() < due) {
-            return; // woken only to show that it runs
-        }
-        OpenMembership present = membership;
-        if (present != null && present.hasNews()) {
-            guarded(present::handOff);
-        }
-        if (anyRequest) {
-            guarded(requestTaker);
-        }
-        long now = clock.now();
-        if (now >= due || nextWork() <= now) {
-            fireTimers(Math.min(due, now), now);
-        }
-        guarded(publisher);
-    }
-
-    private long nextWork() {
-        long at = Math.min(nextForget, confirmation.wakeAt());
-        OpenMembership present = membership;
-        if (present != null) {
-            at = Math.min(at, Math.min(present.wakeAt(), startRule.wakeAt()));
-        } else if (requests.isOpen() && !requests.isLeaving()) {
-            at = Math.min(at, bindAt);
-        }
-        return Math.max(at, notBefore);
-    }
-
-    /** Returns whether anything came. */
-    private boolean select(long due) throws IOException {
-        long wait = Math.min(due - clock.now(), heartbeat());
+    /** Returns whether anything arrived. */
+    private boolean select(GossipEngine engine, Consumer<SelectionKey> reader) throws IOException {
+        long wait = engine.prepare();
         int ready = wait > 0
                 // Rounded up: woken too early, the loop would only turn once more.
                 ? selector.select(reader, (wait + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI)
                 : selector.selectNow(reader);
-        if (clock.now() - due > LATE) {
+        if (engine.lateness() > LATE) {
             ready += selector.selectNow(reader);
         }
         return ready > 0;
     }
 
-    /** While others may call this member dead, it turns so often that a pause of that length cannot be taken for a quiet time. */
-    private long heartbeat() {
-        return roster.anyLive() ? Math.min(HEARTBEAT, view.shortestDetection() / 2) : HEARTBEAT;
-    }
-
-    private void ready(SelectionKey key) {
-        OpenMembership present = membership;
-        if (present != null) {
-            try {
-                present.ready(key);
-            } catch (RuntimeException defect) {
-                defect(defect);
-            }
+    private void ready(GossipEngine engine, SelectionKey key) {
+        Streams open = streams;
+        if (udp != null && udp.owns(key)) {
+            engine.readPackets();
+        } else if (open != null) {
+            engine.advanceStream(() -> open.ready(key));
         }
-    }
-
-    private void fireTimers(long due, long now) {
-        try {
-            timers(due, now);
-        } catch (RuntimeException defect) {
-            defect(defect);
-            notBefore = clock.now() + AFTER_DEFECT;
-        }
-    }
-
-    private void timers(long due, long now) {
-        confirmation.expire(now);
-        OpenMembership present = membership;
-        if (present != null) {
-            present.timers(due, now);
-        } else if (requests.isOpen() && !requests.isLeaving() && now >= bindAt) {
-            openPort(now);
-        }
-    }
-
-    private void openPort(long now) {
-        try {
-            OpenMembership opened = new OpenMembership(
-                    new OpenMembership.Surroundings(
-                            settings, clock, delegate, meter, problems, startRule, confirmation, arrival, roster),
-                    meta,
-                    selector);
-            membership = opened;
-            LOG.atInfo().addKeyValue("address", settings.endpoint().toString()).log("memberlist port is open");
-            opened.nodesAre(nodes);
-            opened.successionsAre(successions);
-            if (peersKnown) {
-                opened.peersAre(peers);
-            }
-        } catch (IOException e) {
-            bindAt = now + bindRetry();
-            problems.report(Problem.BIND_FAILED, settings.endpoint(), now, () -> bindProblem(e));
-        }
-    }
-
-    private long bindRetry() {
-        long full = FIRST_BIND_RETRY << Math.min(bindFailures++, BIND_DOUBLINGS);
-        return full - ThreadLocalRandom.current().nextLong(full / 2);
-    }
-
-    private String bindProblem(IOException e) {
-        return "cannot open the memberlist port, UDP and TCP "
-                + settings.endpoint()
-                + ": "
-                + e.getMessage()
-                + "; the address must belong to this host and the port must be free. Trying again";
-    }
-
-    private void takeRequests() {
-        requests.takeMeta().ifPresent(newMeta -> {
-            meta = newMeta;
-            ifOpen(present -> present.describe(newMeta));
-        });
-        requests.takeSuccessions().ifPresent(nodes -> {
-            successions = nodes;
-            ifOpen(present -> present.successionsAre(nodes));
-        });
-        requests.takeMessages().forEach(message -> ifOpen(present -> present.step(message)));
-        if (requests.takeNodesChanged()) {
-            readNodes();
-        }
-        if (requests.takePeersChanged()) {
-            readPeers();
-        }
-        if (requests.isRejoining()) {
-            startRule.restart(clock.now());
-            arrival.begin();
-            ifOpen(OpenMembership::startOver);
-            publish();
-            requests.rejoined();
-        }
-        requests.takeConfirm().ifPresent(since -> confirm(clock.fromNanoTime(since)));
-        if (requests.isLeaving()) {
-            ifOpen(OpenMembership::leave);
-        }
-    }
-
-    private void confirm(long since) {
-        if (confirmation.covers(since)) {
-            return;
-        }
-        arrival.begin();
-        if (membership == null) {
-            confirmation.begin(Set.of(), clock.now());
-        }
-        ifOpen(OpenMembership::confirm);
-    }
-
-    private interface Action {
-        void of(OpenMembership membership);
-    }
-
-    private void ifOpen(Action action) {
-        OpenMembership present = membership;
-        if (present != null) {
-            action.of(present);
-        }
-    }
-
-    private void readNodes() {
-        Set<String> present = Set.copyOf(delegate.nodes());
-        if (!present.equals(nodes)) {
-            nodes = present;
-            ifOpen(open -> open.nodesAre(present));
-        }
-    }
-
-    private void readPeers() {
-        Map<String, InetAddress> listed = Map.copyOf(delegate.peers());
-        Map<String, Endpoint> others = new HashMap<>();
-        listed.forEach((node, address) -> {
-            if (!node.equals(settings.node()) && !address.equals(settings.bindAddress())) {
-                others.put(node, new Endpoint(address, settings.port()));
-            }
-        });
-        peers = listed;
-        peersKnown = true;
-        startRule.peersAre(others, clock.now());
-        ifOpen(present -> present.peersAre(listed));
-    }
-
-    private void publish() {
-        long now = clock.now();
-        boolean peersChanged = updateRoster(now);
-        boolean phaseChanged = (requests.isOpen() || startRule.phase() != View.Phase.STARTING)
-                && startRule.update(now, isLive, roster.anyLive());
-        View before = view;
-        boolean phasePublished = before.phase() == startRule.phase()
-                && before.since() == clock.toNanoTime(startRule.since())
-                && before.confirmedAt() == clock.toNanoTime(confirmation.confirmedAt());
-        if (!roster.anyAlive()) {
-            arrival.alone(now);
-        }
-        boolean receptionPublished = arrival.revision() == arrivalRevision;
-        if (phaseChanged || !phasePublished || !receptionPublished || peersChanged) {
-            arrivalRevision = arrival.revision();
-            view = view(peersChanged ? roster.peers() : before.peers());
-            delegate.changed();
-        }
-        OpenMembership present = membership;
-        if (requests.isLeaving() && (present == null || present.hasLeft())) {
-            quiet.countDown();
-        }
-    }
-
-    private boolean updateRoster(long now) {
-        OpenMembership present = membership;
-        boolean forget = now >= nextForget;
-        if (present == null || !forget && present.state().revision() == seenRevision) {
-            nextForget = forget ? now + FORGET_EVERY : nextForget;
-            return false;
-        }
-        nextForget = forget ? now + FORGET_EVERY : nextForget;
-        seenRevision = present.state().revision();
-        roster.update(present.state().members(), now);
-        meter.members(roster.counts());
-        return !Roster.sayTheSame(roster.peers(), view.peers());
-    }
-
-    private View view(Map<String, Member> known) {
-        return new View(
-                startRule.phase(),
-                clock.toNanoTime(startRule.since()),
-                known,
-                clock.toNanoTime(confirmation.confirmedAt()),
-                settings.parameters().shortestDetection(Math.max(1, roster.known())),
-                reception());
-    }
-
-    private Reception reception() {
-        Reception last = arrival.reception();
-        return last.equals(Reception.NONE)
-                ? last
-                : new Reception(clock.toNanoTime(last.at()), last.wasLive(), last.meta());
-    }
-
-    private void closePort() {
-        OpenMembership present = membership;
-        membership = null;
-        if (present != null) {
-            try {
-                present.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    private void closeSelector() {
-        try {
-            selector.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void guarded(Runnable part) {
-        try {
-            part.run();
-        } catch (RuntimeException defect) {
-            defect(defect);
-        }
-    }
-
-    private void defect(RuntimeException defect) {
-        meter.dropped(Drop.INTERNAL_ERROR, 1);
-        LOG.atError().setCause(defect).log("unexpected error in the memberlist loop; continuing");
     }
 }

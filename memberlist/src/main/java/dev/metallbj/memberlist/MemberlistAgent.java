@@ -15,13 +15,17 @@ public final class MemberlistAgent implements AutoCloseable {
     private static final long CLOSE_MILLIS = 1_000;
 
     private final Requests requests = new Requests();
-    private final GossipLoop loop;
-    private final Thread thread;
+    private final AgentHost host;
+    private final GossipEngine engine;
 
     /** Makes the agent; {@link #start} starts its thread, {@link #open} opens its port. */
     public MemberlistAgent(AgentSettings settings, Delegate delegate) {
-        this.loop = new GossipLoop(settings, delegate, requests);
-        this.thread = Thread.ofPlatform().daemon().name("gossip").unstarted(loop);
+        this(settings, delegate, new GossipLoop());
+    }
+
+    MemberlistAgent(AgentSettings settings, Delegate delegate, AgentHost host) {
+        this.host = host;
+        this.engine = new GossipEngine(settings, delegate, requests, host);
     }
 
     /** Makes an agent that opens its port and joins at once. */
@@ -34,26 +38,26 @@ public final class MemberlistAgent implements AutoCloseable {
 
     /** Starts the thread; once. Until {@link #open} it only turns. */
     public void start() {
-        thread.start();
+        host.start(engine);
     }
 
     /** {@link Delegate#peers} says something else now. */
     public void peersChanged() {
         requests.peersChanged();
-        loop.wake();
+        host.wake();
     }
 
     /** {@link Delegate#nodes} says something else now. */
     public void nodesChanged() {
         requests.nodesChanged();
-        loop.wake();
+        host.wake();
     }
 
     /** The newest snapshot: some volatile reads, any thread. {@link Delegate#changed} is called after it has changed. */
     public View view() {
         // Asked before the view is read: the loop withdraws the request only after it has published.
         boolean rejoining = requests.isRejoining();
-        View view = loop.view();
+        View view = engine.view();
         return rejoining && view.phase() != View.Phase.STARTING
                 ? new View(
                         View.Phase.STARTING,
@@ -70,13 +74,13 @@ public final class MemberlistAgent implements AutoCloseable {
      * the past, this process gets too little CPU for gossip. Packets that wait in the sockets do not count. One volatile read, any thread.
      */
     public long dueAt() {
-        return loop.dueAt();
+        return engine.dueAt();
     }
 
     /** Opens the port and joins. Before this nobody knows of this member. A port that cannot be opened is tried again and again. */
     public void open() {
         if (requests.open()) {
-            loop.wake();
+            host.wake();
         }
     }
 
@@ -88,7 +92,7 @@ public final class MemberlistAgent implements AutoCloseable {
     public void describe(Bytes meta) {
         Self.checkMeta(meta);
         requests.describe(meta);
-        loop.wake();
+        host.wake();
     }
 
     /**
@@ -98,19 +102,19 @@ public final class MemberlistAgent implements AutoCloseable {
      */
     public void tell(String node, Bytes content) {
         requests.tell(node, content);
-        loop.wake();
+        host.wake();
     }
 
     /** The members from which this one would take over something: they are looked at closely when they fall silent. */
     public void successions(Set<String> nodes) {
         requests.successions(nodes);
-        loop.wake();
+        host.wake();
     }
 
     /** The network was gone, and what is known may be old: joins anew. {@link View.Phase#STARTING} from now on until that is done. */
     public void rejoin() {
         requests.rejoin();
-        loop.wake();
+        host.wake();
     }
 
     /**
@@ -121,13 +125,13 @@ public final class MemberlistAgent implements AutoCloseable {
      */
     public void confirm(long since) {
         requests.confirm(since);
-        loop.wake();
+        host.wake();
     }
 
     /** Tells everybody that this member goes; it stays quiet from then on. */
     public void leave() {
         requests.leave();
-        loop.wake();
+        host.wake();
     }
 
     /**
@@ -136,18 +140,16 @@ public final class MemberlistAgent implements AutoCloseable {
      * @return whether that was so within the time given
      */
     public boolean awaitLeft(long millis) throws InterruptedException {
-        return loop.awaitQuiet(millis);
+        return engine.awaitQuiet(millis);
     }
 
     /** Ends the thread and closes the port; nobody is told. Waits up to a second for the thread. */
     @Override
     public void close() {
         requests.close();
-        loop.wake();
+        host.wake();
         try {
-            if (thread.isAlive()) {
-                loop.awaitEnd(CLOSE_MILLIS);
-            }
+            host.awaitEnd(CLOSE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -14,9 +14,6 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.Versions;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,8 +21,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,14 +56,14 @@ final class OpenMembership implements AutoCloseable {
     private final Confirmation confirmation;
     private final Arrival arrival;
     private final Roster roster;
-    private final Random random = new Random(new SecureRandom().nextLong());
+    private final RandomGenerator random;
     private final DatagramDecoder decoder;
     private final Handoff handoff;
     private final ExchangeQueue exchanges = new ExchangeQueue();
-    private final DatagramPort udp;
+    private final PacketPort udp;
     private final Membership membership;
-    private final Streams streams;
-    private final DatagramPort.Receiver receiver = this::packet;
+    private final StreamTable<?> streams;
+    private final PacketPort.Receiver receiver = this::packet;
     private Map<Endpoint, String> peerNodes = Map.of();
     private Bytes meta;
     private Optional<String> refusal = Optional.empty();
@@ -92,7 +89,7 @@ final class OpenMembership implements AutoCloseable {
      * @param meta what this node says about itself
      * @throws IOException if the address is not on this machine or the port is taken
      */
-    OpenMembership(Surroundings around, Bytes meta, Selector selector) throws IOException {
+    OpenMembership(Surroundings around, Bytes meta, AgentHost host) throws IOException {
         this.settings = around.settings();
         this.clock = around.clock();
         this.delegate = around.delegate();
@@ -107,8 +104,10 @@ final class OpenMembership implements AutoCloseable {
         this.meta = meta;
         this.decoder = new DatagramDecoder(settings.encryption());
         this.handoff = new Handoff(settings.handoffQueueDepth());
-        Nonces nonces = new Nonces();
-        this.udp = DatagramPort.open(settings, selector, nonces, meter);
+        this.random = host.newRandom();
+        AgentHost.Ports ports = host.open(settings, meter, clock, new Conversation(this));
+        this.udp = ports.packets();
+        this.streams = ports.streams();
         this.membership = new Membership(
                 new Self(settings.node(), settings.endpoint(), meta, Versions.MEMBERLIST),
                 settings.parameters(),
@@ -116,12 +115,6 @@ final class OpenMembership implements AutoCloseable {
                 udp.overhead(),
                 random,
                 clock.now());
-        try {
-            this.streams = Streams.open(settings, selector, nonces, meter, clock, new Conversation(this));
-        } catch (IOException | RuntimeException e) {
-            udp.close();
-            throw e;
-        }
     }
 
     Membership state() {
@@ -141,20 +134,8 @@ final class OpenMembership implements AutoCloseable {
         return left;
     }
 
-    /** The selector says that something can be done for this key. */
-    void ready(SelectionKey key) {
-        if (udp.owns(key)) {
-            receive(Bounds.READING);
-        } else {
-            streams.ready(key);
-            delegate.turned(); // within a CPU quota several exchanges in a row would look like a stop
-            // One stream may bring a whole group: who has sent a ping meanwhile must not wait for the next as well.
-            receive(Bounds.READING_BETWEEN);
-        }
-    }
-
     /** Reads what the UDP socket holds, within bounds. */
-    private void receive(long nanos) {
+    void receive(long nanos) {
         long until = clock.now() + nanos;
         for (int i = 0; i < settings.handoffQueueDepth(); i++) {
             if (!udp.receive(receiver) || clock.now() > until) {

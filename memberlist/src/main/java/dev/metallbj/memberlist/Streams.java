@@ -19,45 +19,30 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.UnsupportedAddressTypeException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * The TCP socket and all streams, each with a deadline; what they hold together is bounded by {@link Bounds}. For the gossip thread.
  */
-final class Streams implements AutoCloseable {
+final class Streams extends StreamTable<SocketStream> {
     private static final int READ_AT_ONCE = 65_536;
 
     /** After an error (no file descriptors) new connections wait for so long. */
     private static final long ACCEPT_PAUSE = 100_000_000;
 
-    /** An exchange in which nothing moves for so long. */
-    private static final long STANDSTILL = 1_000_000_000;
-
     private final AgentSettings settings;
     private final Selector selector;
-    private final StreamEvents events;
     private final Nonces nonces;
-    private final Meter meter;
-    private final LoopClock clock;
     private final ServerSocketChannel server;
     private final SelectionKey serverKey;
     private final StreamEncoder encoder;
     private final long timeout;
     private final byte[] bytes = new byte[READ_AT_ONCE];
     private final ByteBuffer input = ByteBuffer.wrap(bytes);
-    /** The oldest first. */
-    private final Set<Stream> streams = new LinkedHashSet<>();
 
     private long held;
-    private int inbound;
-    private int exchanges;
-    private int pings;
     private long acceptAgainAt = Long.MAX_VALUE;
 
     private Streams(
@@ -69,12 +54,10 @@ final class Streams implements AutoCloseable {
             LoopClock clock,
             StreamEvents events)
             throws IOException {
+        super(meter, clock, events);
         this.settings = settings;
         this.selector = selector;
-        this.events = events;
         this.nonces = nonces;
-        this.meter = meter;
-        this.clock = clock;
         this.server = server;
         this.serverKey = server.register(selector, SelectionKey.OP_ACCEPT);
         this.encoder = new StreamEncoder(settings.encryption(), settings.enableCompression());
@@ -96,54 +79,17 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    /**
-     * How many exchanges may be begun: those that wait for a connection cost little, the others the whole state. One in which nothing moves
-     * for a while costs nothing either, and must not keep the others waiting.
-     */
-    int roomForExchanges() {
-        long moving = clock.now() - STANDSTILL / 4;
-        int connected = 0;
-        for (Stream stream : streams) {
-            boolean costs = stream.connected && stream.activeAt >= moving;
-            connected += costs && stream.task instanceof Stream.Task.Exchange ? 1 : 0;
-        }
-        return Math.min(Bounds.EXCHANGES - exchanges, Bounds.CONNECTED_EXCHANGES - connected);
-    }
-
-    /**
-     * Whether an exchange with this endpoint is going on. One that stands still is ended, and nobody is told: after a partition the kernel
-     * may wait for seconds before it sends again, and a new connection gets through at once.
-     */
-    boolean isExchangingWith(Endpoint endpoint) {
-        long standstill = clock.now() - STANDSTILL;
-        for (Stream stream : streams) {
-            if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {
-                if (stream.activeAt >= standstill) {
-                    return true;
-                }
-                close(stream);
-                return false;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Connects, and tells {@link StreamEvents} what comes of it, maybe before this returns.
-     *
-     * @param connectBy the connection is given up then
-     * @param answerBy all is given up then
-     */
+    @Override
     void dial(Endpoint to, Stream.Task task, long connectBy, long answerBy) {
         if (task instanceof Stream.Task.AskAlive && pings >= Bounds.STREAM_PINGS) {
             meter.dropped(Drop.TOO_MANY_STREAMS, 1);
             return;
         }
-        Optional<Stream> made = outbound(to, task, connectBy);
+        Optional<SocketStream> made = outbound(to, task, connectBy);
         if (made.isEmpty()) {
             return;
         }
-        Stream stream = made.get();
+        SocketStream stream = made.get();
         add(stream);
         stream.answerBy = answerBy;
         try {
@@ -159,10 +105,10 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private Optional<Stream> outbound(Endpoint to, Stream.Task task, long connectBy) {
+    private Optional<SocketStream> outbound(Endpoint to, Stream.Task task, long connectBy) {
         try {
             SocketChannel channel = SocketChannel.open(Addresses.family(settings.bindAddress()));
-            Stream stream = new Stream(channel, to, task, clock.now(), connectBy);
+            SocketStream stream = new SocketStream(channel, to, task, clock.now(), connectBy);
             try {
                 channel.configureBlocking(false);
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -182,7 +128,7 @@ final class Streams implements AutoCloseable {
     void ready(SelectionKey key) {
         if (key.equals(serverKey)) {
             accept();
-        } else if (key.attachment() instanceof Stream stream) {
+        } else if (key.attachment() instanceof SocketStream stream) {
             advance(stream, key);
         }
     }
@@ -214,7 +160,8 @@ final class Streams implements AutoCloseable {
         if (inbound >= Bounds.INBOUND_STREAMS) {
             giveUp(Comparator.comparingLong(stream -> stream.startedAt), Drop.TOO_MANY_STREAMS);
         }
-        Stream stream = new Stream(channel, Addresses.endpoint(from), new Stream.Task.Serve(), now, now + timeout);
+        SocketStream stream =
+                new SocketStream(channel, Addresses.endpoint(from), new Stream.Task.Serve(), now, now + timeout);
         stream.connected = true;
         stream.decoder(new StreamDecoder(settings.encryption(), Bounds.STREAM));
         add(stream);
@@ -225,7 +172,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void advance(Stream stream, SelectionKey key) {
+    private void advance(SocketStream stream, SelectionKey key) {
         try {
             if (key.isValid() && key.isConnectable() && stream.channel.finishConnect()) {
                 connected(stream);
@@ -247,7 +194,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void connected(Stream stream) {
+    private void connected(SocketStream stream) {
         stream.connected = true;
         stream.activeAt = clock.now();
         stream.deadline = stream.answerBy;
@@ -255,7 +202,7 @@ final class Streams implements AutoCloseable {
         send(stream, events.connected(stream));
     }
 
-    private void send(Stream stream, Message message) {
+    private void send(SocketStream stream, Message message) {
         byte[] encoded = encoder.encode(message, nonces.next());
         meter.sent(Transport.TCP, encoded.length);
         long before = stream.heldBytes();
@@ -264,7 +211,7 @@ final class Streams implements AutoCloseable {
         write(stream);
     }
 
-    private void write(Stream stream) {
+    private void write(SocketStream stream) {
         long before = stream.heldBytes();
         try {
             writePieces(stream);
@@ -282,7 +229,7 @@ final class Streams implements AutoCloseable {
     }
 
     /** In pieces: the JDK keeps a buffer of its own, outside of the heap, as long as the largest. */
-    private static void writePieces(Stream stream) throws IOException {
+    private static void writePieces(SocketStream stream) throws IOException {
         ByteBuffer output = stream.output();
         int end = output.limit();
         boolean taken = true;
@@ -294,7 +241,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void watch(Stream stream) {
+    private void watch(SocketStream stream) {
         int interest = (stream.isEnded() ? 0 : SelectionKey.OP_READ)
                 | (stream.output().hasRemaining() ? SelectionKey.OP_WRITE : 0);
         SelectionKey key = stream.channel.keyFor(selector);
@@ -309,7 +256,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void read(Stream stream) {
+    private void read(SocketStream stream) {
         input.clear();
         int count;
         try {
@@ -334,7 +281,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void complete(Stream stream, Message message) {
+    private void complete(SocketStream stream, Message message) {
         stream.end();
         if (stream.isInbound()) {
             stream.closesWhenSent = true;
@@ -345,7 +292,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void dropped(Stream stream, DropReason reason) {
+    private void dropped(SocketStream stream, DropReason reason) {
         stream.end();
         boolean saidNothing = reason == DropReason.EMPTY && stream.receivedBytes() == 0;
         if (!saidNothing) {
@@ -362,7 +309,7 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void broken(Stream stream) {
+    private void broken(SocketStream stream) {
         if (stream.isInbound()) {
             close(stream);
         } else {
@@ -370,87 +317,36 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private void fail(Stream stream, Failure failure) {
-        close(stream);
-        events.failed(stream, failure);
-    }
-
     private void stayWithinBounds() {
         while (held > Bounds.STREAM_BYTES && !streams.isEmpty()) {
-            giveUp(Comparator.comparingLong(Stream::heldBytes).reversed(), Drop.STREAM_BYTES);
+            giveUp(Comparator.comparingLong(SocketStream::heldBytes).reversed(), Drop.STREAM_BYTES);
         }
     }
 
     /** The first in this order goes; an exchange of our own is as good a candidate when it is the largest. */
-    private void giveUp(Comparator<Stream> order, Drop reason) {
-        Predicate<Stream> candidate = reason == Drop.TOO_MANY_STREAMS ? Stream::isInbound : stream -> true;
+    private void giveUp(Comparator<SocketStream> order, Drop reason) {
+        Predicate<SocketStream> candidate = reason == Drop.TOO_MANY_STREAMS ? Stream::isInbound : stream -> true;
         streams.stream().filter(candidate).min(order).ifPresent(stream -> {
             meter.dropped(reason, 1);
             broken(stream);
         });
     }
 
-    /** When {@link #expire} has something to do. */
+    @Override
     long nextDeadline() {
-        long next = acceptAgainAt;
-        if (streams.isEmpty()) {
-            return next;
-        }
-        for (Stream stream : streams) {
-            next = Math.min(next, stream.deadline);
-        }
-        return next;
+        return Math.min(acceptAgainAt, super.nextDeadline());
     }
 
-    /** This process was stopped: all streams get that time back. */
-    void postpone(long nanos) {
-        for (Stream stream : streams) {
-            stream.deadline += nanos;
-            stream.answerBy += nanos;
-        }
-    }
-
-    /** Gives up what is not done in time. */
+    @Override
     void expire(long now) {
         if (now >= acceptAgainAt) {
             acceptAgainAt = Long.MAX_VALUE;
             serverKey.interestOps(SelectionKey.OP_ACCEPT);
         }
-        if (now < nextDeadline()) {
-            return;
-        }
-        for (Stream stream : new ArrayList<>(streams)) {
-            if (now >= stream.deadline && streams.contains(stream)) {
-                expired(stream);
-            }
-        }
+        super.expire(now);
     }
 
-    private void expired(Stream stream) {
-        if (stream.isInbound()) {
-            meter.dropped(Drop.STREAM_TIMEOUT, 1);
-            close(stream);
-        } else {
-            fail(stream, stream.connected ? Failure.NO_ANSWER : Failure.NOT_CONNECTED);
-        }
-    }
-
-    /** Ends all streams, and nobody is told. */
-    void closeStreams() {
-        Collection<Stream> all = new ArrayList<>(streams);
-        all.forEach(this::close);
-    }
-
-    /** Ends exchanges with one endpoint, and nobody is told. */
-    void closeExchange(Endpoint endpoint) {
-        for (Stream stream : new ArrayList<>(streams)) {
-            if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {
-                close(stream);
-            }
-        }
-    }
-
-    /** Ends all streams and takes no new ones; the port stays open. */
+    @Override
     void silence() {
         closeStreams();
         acceptAgainAt = Long.MAX_VALUE;
@@ -463,28 +359,15 @@ final class Streams implements AutoCloseable {
         server.close();
     }
 
-    private void add(Stream stream) {
-        streams.add(stream);
-        count(stream, 1);
-    }
-
-    private void close(Stream stream) {
-        if (streams.remove(stream)) {
-            count(stream, -1);
+    @Override
+    void release(SocketStream stream, boolean wasOpen) {
+        if (wasOpen) {
             held -= stream.heldBytes();
         }
         try {
             stream.channel.close();
         } catch (IOException e) {
             // Nothing is left to be done for it.
-        }
-    }
-
-    private void count(Stream stream, int change) {
-        switch (stream.task) {
-            case Stream.Task.Serve() -> inbound += change;
-            case Stream.Task.AskAlive(Message.Ping ping) -> pings += change;
-            case Stream.Task.Exchange(boolean join) -> exchanges += change;
         }
     }
 }

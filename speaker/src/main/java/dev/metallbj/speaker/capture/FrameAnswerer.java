@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the interface's capture thread. Answering is a hash look-up and a send from a buffer made once; it allocates nothing, and nothing
  * that is in a frame makes it throw.
  */
-final class FrameAnswerer {
+public final class FrameAnswerer {
     private static final Logger LOG = LoggerFactory.getLogger(FrameAnswerer.class);
 
     /**
@@ -28,7 +28,7 @@ final class FrameAnswerer {
     private static final long GOSSIP_LATE_NANOS = 150_000_000L;
 
     /** Sends a frame on the interface. */
-    interface Sender {
+    public interface Sender {
         /** Whether the kernel took the first {@code length} bytes. */
         boolean send(byte[] frame, int length);
     }
@@ -39,7 +39,7 @@ final class FrameAnswerer {
     private final SpareAnswers spare = new SpareAnswers();
     private volatile Responder responder;
 
-    FrameAnswerer(Responder responder, Wiring wiring, Sender sender) {
+    public FrameAnswerer(Responder responder, Wiring wiring, Sender sender) {
         this.wiring = wiring;
         this.sender = sender;
         this.reply = new byte[responder.replyLength()];
@@ -57,7 +57,7 @@ final class FrameAnswerer {
      * @param frame may be changed
      * @param capturedMillis when the kernel captured it, in milliseconds since 1970; asked only when it matters
      */
-    void accept(byte[] frame, LongSupplier capturedMillis) {
+    public void accept(byte[] frame, LongSupplier capturedMillis) {
         try {
             handle(frame, capturedMillis);
         } catch (RuntimeException defect) {

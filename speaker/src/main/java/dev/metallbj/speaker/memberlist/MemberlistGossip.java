@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +43,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     private final IpAddress bindAddress;
     private final AgentPorts ports;
-    private final Stops stops = new Stops(System.nanoTime());
+    private final LongSupplier nanoTime;
+    private final Stops stops;
     private final MemberlistAgent agent;
     private volatile Seen seen;
 
@@ -56,9 +59,27 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
      * @param port for UDP and TCP
      */
     public MemberlistGossip(String node, IpAddress bindAddress, int port, GossipSettings settings, AgentPorts ports) {
+        this(node, bindAddress, port, settings, ports, MemberlistAgent::new, System::nanoTime);
+    }
+
+    /**
+     * Uses another agent and clock, for simulation in virtual time.
+     *
+     * @param nanoTime the agent's clock
+     */
+    public MemberlistGossip(
+            String node,
+            IpAddress bindAddress,
+            int port,
+            GossipSettings settings,
+            AgentPorts ports,
+            BiFunction<AgentSettings, Delegate, MemberlistAgent> agentFactory,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.stops = new Stops(nanoTime.getAsLong());
         this.bindAddress = bindAddress;
         this.ports = ports;
-        this.agent = new MemberlistAgent(
+        this.agent = agentFactory.apply(
                 new AgentSettings(
                         node,
                         inetAddress(bindAddress),
@@ -238,12 +259,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void joined(Member member) {
-            log.joined(member, System.nanoTime());
+            log.joined(member, nanoTime.getAsLong());
         }
 
         @Override
         public void gone(Member member) {
-            log.gone(member, System.nanoTime());
+            log.gone(member, nanoTime.getAsLong());
         }
 
         @Override
@@ -253,7 +274,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void turned() {
-            long now = System.nanoTime();
+            long now = nanoTime.getAsLong();
             if (stops.running(now)) {
                 // Nothing is answered until the announcer has looked.
                 ports.onChange().run();
