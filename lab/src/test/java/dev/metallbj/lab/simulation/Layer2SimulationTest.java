@@ -1,0 +1,46 @@
+package dev.metallbj.lab.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpFamily;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The part of the layer 2 simulation that {@code make check} runs: fixed seeds, for about 30 s. */
+class Layer2SimulationTest {
+    private static final int SCENARIO_SEEDS = 3;
+    private static final int RANDOM_SEEDS = 150;
+
+    @ParameterizedTest
+    @EnumSource(Scenario.class)
+    void scenarioKeepsTheInvariants(Scenario scenario) {
+        for (IpFamily family : IpFamily.values()) {
+            for (long seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+                Outcome outcome = scenario.run(family, seed);
+                assertTrue(outcome.violation().isEmpty(), () -> scenario + " " + outcome);
+            }
+        }
+    }
+
+    @Test
+    void randomHistoriesKeepTheInvariants() {
+        Summary summary = new Summary();
+        for (long seed = 1; seed <= RANDOM_SEEDS; seed++) {
+            summary.add(RandomHistory.run(seed, List.of(FaultKind.values())));
+        }
+        assertEquals(0, summary.failures(), summary::toString);
+    }
+
+    @Test
+    void aSeedReplaysExactly() {
+        for (long seed = 1; seed <= 5; seed++) {
+            List<FaultKind> kinds = List.of(FaultKind.values());
+            assertEquals(
+                    RandomHistory.run(seed, kinds).timeline().lines(),
+                    RandomHistory.run(seed, kinds).timeline().lines());
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.lab.simulation.network.Port;
+import dev.metallbj.lab.simulation.network.Traffic;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Stores the {@link ApiState} and notifies watches of each change. */
+public final class ApiServer {
+    private final Port port;
+    private final List<Runnable> watches = new ArrayList<>();
+    private final ReportTable statuses = new ReportTable();
+    private final ReportTable awayFromHome = new ReportTable();
+    private ApiState state = ApiState.EMPTY;
+
+    ApiServer(Port port) {
+        this.port = port;
+    }
+
+    public Port port() {
+        return port;
+    }
+
+    public ApiState state() {
+        return state;
+    }
+
+    /** The ServiceL2Status objects. */
+    ReportTable statuses() {
+        return statuses;
+    }
+
+    /** The {@code servicesAwayFromHome} conditions. */
+    ReportTable awayFromHome() {
+        return awayFromHome;
+    }
+
+    boolean isReachableFrom(Port client) {
+        return port.segment().connects(client, port, Traffic.API);
+    }
+
+    void update(ApiState next) {
+        state = next;
+        watches.forEach(Runnable::run);
+    }
+
+    /** Calls the listener after each change, until the returned action runs. */
+    Runnable watch(Runnable listener) {
+        watches.add(listener);
+        return () -> watches.remove(listener);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.ServiceView;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The API server's objects at one resourceVersion. The collections are never modified.
+ *
+ * @param revision of the last change of a Node, a Service or its endpoints
+ * @param readySpeakers nodes whose speaker Pod is ready
+ * @param services by namespace/name
+ */
+public record ApiState(
+        long revision,
+        SortedMap<String, NodeView> nodes,
+        Set<String> readyNodes,
+        Set<String> readySpeakers,
+        SortedMap<String, Service> services) {
+    /** A Service with its endpoints, and the resourceVersion of the Service's last change. */
+    public record Service(ServiceView view, long revision) {}
+
+    static final ApiState EMPTY = new ApiState(0, new TreeMap<>(), Set.of(), Set.of(), new TreeMap<>());
+
+    public NodeView node(String name) {
+        return Objects.requireNonNull(nodes.get(name));
+    }
+
+    public ServiceView service(String key) {
+        return Objects.requireNonNull(services.get(key)).view();
+    }
+
+    /** Whether these objects allow the node to announce the Service. A cordon only lowers a node's rank. */
+    public boolean isEligible(String node, String service) {
+        return services.containsKey(service)
+                && !node(node).isExcludedByLabel()
+                && !node(node).networkUnavailable()
+                && service(service).endpoints().anyServing()
+                && service(service).canServeFrom(node);
+    }
+
+    ApiState withNode(NodeView node) {
+        return new ApiState(revision + 1, with(nodes, node.name(), node), readyNodes, readySpeakers, services);
+    }
+
+    ApiState withReadiness(Set<String> newNodes, Set<String> newSpeakers) {
+        return new ApiState(
+                newNodes.equals(readyNodes) ? revision : revision + 1, nodes, newNodes, newSpeakers, services);
+    }
+
+    ApiState withService(ServiceView view) {
+        return with(view.namespace() + "/" + view.name(), new Service(view, revision + 1));
+    }
+
+    ApiState withEndpoints(String key, Endpoints endpoints) {
+        Service before = Objects.requireNonNull(services.get(key));
+        return with(key, new Service(before.view.withEndpoints(endpoints), before.revision));
+    }
+
+    private ApiState with(String key, Service service) {
+        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, with(services, key, service));
+    }
+
+    private static <T> SortedMap<String, T> with(SortedMap<String, T> map, String key, T value) {
+        SortedMap<String, T> copy = new TreeMap<>(map);
+        copy.put(key, value);
+        return copy;
+    }
+}

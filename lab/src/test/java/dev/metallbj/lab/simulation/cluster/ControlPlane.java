@@ -1,0 +1,85 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Kubernetes' own controllers: Node readiness from heartbeats, Pod readiness, and EndpointSlices. */
+public final class ControlPlane {
+    /** The default {@code --node-monitor-grace-period} up to Kubernetes 1.31. */
+    private static final long GRACE_PERIOD = 40 * Scheduler.SECOND;
+
+    private static final long SYNC_INTERVAL = 250 * Scheduler.MILLISECOND;
+
+    private final Cluster cluster;
+    private final Map<String, Long> heartbeats = new HashMap<>();
+    private final Map<String, List<String>> pods = new TreeMap<>();
+    private final Set<String> everNotReady = new HashSet<>();
+
+    ControlPlane(Cluster cluster) {
+        this.cluster = cluster;
+        cluster.scheduler().every(SYNC_INTERVAL, this::sync);
+    }
+
+    /** The nodes of the Service's Pods. Changes to the list appear in the API with the next sync. */
+    public List<String> pods(String service) {
+        return pods.computeIfAbsent(service, _ -> new ArrayList<>());
+    }
+
+    public boolean wasEverNotReady(String node) {
+        return everNotReady.contains(node);
+    }
+
+    Endpoints endpoints(String service) {
+        Set<String> serving = new TreeSet<>(pods(service));
+        serving.retainAll(cluster.api().state().readyNodes());
+        return serving.isEmpty() ? Endpoints.NONE : new Endpoints(true, serving);
+    }
+
+    void sync() {
+        ApiServer api = cluster.api();
+        Set<String> readyNodes = new TreeSet<>();
+        Set<String> readySpeakers = new TreeSet<>();
+        for (Node node : cluster.nodes()) {
+            if (node.sendsHeartbeats() || !api.port().hasCarrier()) {
+                heartbeats.put(node.name(), cluster.scheduler().now());
+            }
+            long silence = cluster.scheduler().now() - heartbeats.getOrDefault(node.name(), Scheduler.ORIGIN);
+            if (node.isMarkedNotReady() || silence > GRACE_PERIOD) {
+                everNotReady.add(node.name());
+                continue;
+            }
+            readyNodes.add(node.name());
+            if (node.sendsHeartbeats()
+                    ? hasReadySpeaker(node)
+                    : api.state().readySpeakers().contains(node.name())) {
+                readySpeakers.add(node.name());
+            }
+        }
+        if (!readyNodes.equals(api.state().readyNodes())
+                && !api.state().services().isEmpty()) {
+            cluster.timeline().add("Ready nodes: " + readyNodes);
+        }
+        if (!readyNodes.equals(api.state().readyNodes())
+                || !readySpeakers.equals(api.state().readySpeakers())) {
+            api.update(api.state().withReadiness(readyNodes, readySpeakers));
+        }
+        api.state().services().forEach((key, service) -> {
+            Endpoints endpoints = endpoints(key);
+            if (!endpoints.equals(service.view().endpoints())) {
+                api.update(api.state().withEndpoints(key, endpoints));
+            }
+        });
+    }
+
+    private static boolean hasReadySpeaker(Node node) {
+        return node.speaker().filter(speaker -> speaker.view().revision() > 0).isPresent();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.lab.simulation.time.Alarm;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.speaker.announce.Inbox;
+import dev.metallbj.speaker.announce.decide.ClusterView;
+import dev.metallbj.speaker.gossip.SpeakerPod;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One speaker's informer caches. They lag behind the API server, and freeze while it is unreachable. */
+final class SpeakerCache implements ClusterView {
+    private static final long RECONNECT_INTERVAL = 700 * Scheduler.MILLISECOND;
+
+    private final Cluster cluster;
+    private final Node node;
+    private final Inbox inbox;
+    private final Consumer<Runnable> process;
+    private final Runnable onFirstSync;
+    private final Alarm reconnect;
+    private final Runnable unwatch;
+    private ApiState state = ApiState.EMPTY;
+    private long requestedRevision;
+    private Revisions revisions = Revisions.NONE;
+    private boolean hasBeenReady;
+    private boolean closed;
+
+    /** @param process runs an action in the speaker's process and wakes the announcer */
+    SpeakerCache(Cluster cluster, Node node, Inbox inbox, Consumer<Runnable> process, Runnable onFirstSync) {
+        this.cluster = cluster;
+        this.node = node;
+        this.inbox = inbox;
+        this.process = process;
+        this.onFirstSync = onFirstSync;
+        this.reconnect = new Alarm(cluster.scheduler(), this::fetch);
+        this.unwatch = cluster.api().watch(this::fetch);
+        reconnect.ringBy(cluster.scheduler().now() + 200 * Scheduler.MILLISECOND);
+    }
+
+    ApiState state() {
+        return state;
+    }
+
+    void close() {
+        closed = true;
+        unwatch.run();
+    }
+
+    private void fetch() {
+        if (closed) {
+            return;
+        }
+        ApiState sent = cluster.api().state();
+        if (!node.reachesApi()) {
+            reconnect.ringBy(cluster.scheduler().now() + RECONNECT_INTERVAL);
+        } else if (sent.revision() > requestedRevision) {
+            requestedRevision = sent.revision();
+            cluster.scheduler().after(node.watchLag(), () -> process.accept(() -> apply(sent)));
+        }
+    }
+
+    private void apply(ApiState next) {
+        ApiState before = state;
+        if (next.revision() <= before.revision()) {
+            return;
+        }
+        state = next;
+        hasBeenReady |= next.readyNodes().contains(node.name());
+        next.services().forEach((key, service) -> {
+            if (!service.equals(before.services().get(key))) {
+                revisions = new Revisions(
+                        Math.max(revisions.services(), service.revision()),
+                        Math.max(
+                                revisions.homes(),
+                                service.view().home().map(HomeNode::revision).orElse(0L)));
+                inbox.serviceChanged(key);
+            }
+        });
+        if (!next.nodes().equals(before.nodes()) || !next.readyNodes().equals(before.readyNodes())) {
+            inbox.clusterChanged();
+        }
+        if (before.revision() == 0) {
+            onFirstSync.run();
+        }
+    }
+
+    public long revision() {
+        return state.revision();
+    }
+
+    public boolean isReady(String name) {
+        return state.readyNodes().contains(name);
+    }
+
+    @Override
+    public boolean isRead() {
+        return state.revision() > 0;
+    }
+
+    @Override
+    public Lookup service(String service) {
+        return state.services().containsKey(service)
+                ? new Lookup.Present(state.service(service))
+                : new Lookup.Absent("serviceDeleted");
+    }
+
+    @Override
+    public void forEachService(Consumer<String> reader) {
+        state.services().keySet().forEach(reader);
+    }
+
+    @Override
+    public Revisions revisions() {
+        return revisions;
+    }
+
+    @Override
+    public Collection<NodeView> nodes() {
+        return List.copyOf(state.nodes().values());
+    }
+
+    @Override
+    public boolean hasBeenReady() {
+        return hasBeenReady;
+    }
+
+    @Override
+    public Members members() {
+        return Members.EVERY_NODE;
+    }
+
+    @Override
+    public Config config() {
+        return isRead() ? cluster.config() : Config.EMPTY;
+    }
+
+    @Override
+    public Collection<SpeakerPod> speakerPods() {
+        return isRead() ? cluster.speakerPods() : List.of();
+    }
+}

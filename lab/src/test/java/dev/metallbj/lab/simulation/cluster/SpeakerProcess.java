@@ -1,0 +1,281 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.simulation.network.Frame;
+import dev.metallbj.lab.simulation.network.Port;
+import dev.metallbj.lab.simulation.time.Alarm;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.lab.simulation.time.Timeline;
+import dev.metallbj.memberlist.AgentSettings;
+import dev.metallbj.memberlist.VirtualAgent;
+import dev.metallbj.memberlist.state.Parameters;
+import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.announce.Announcer;
+import dev.metallbj.speaker.announce.Inbox;
+import dev.metallbj.speaker.announce.Settings;
+import dev.metallbj.speaker.announce.Surroundings;
+import dev.metallbj.speaker.announce.hold.Announcements;
+import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.announce.telemetry.WireMetrics;
+import dev.metallbj.speaker.capture.CaptureMetrics;
+import dev.metallbj.speaker.capture.Wiring;
+import dev.metallbj.speaker.memberlist.AgentPorts;
+import dev.metallbj.speaker.memberlist.MemberlistGossip;
+import dev.metallbj.speaker.memberlist.MemberlistMetrics;
+import dev.metallbj.speaker.memberlist.config.GossipSettings;
+import dev.metallbj.speaker.packet.AnnouncedAddresses;
+import dev.metallbj.speaker.packet.Claim;
+import dev.metallbj.speaker.packet.MacAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** One run of a speaker: the production announcer, gossip agent and responders, wired and stopped as in {@code Speaker}. */
+public final class SpeakerProcess {
+    private static final long HAND_OVER_TIMEOUT = 2_500 * Scheduler.MILLISECOND;
+    private static final long REPLACEMENT_TIMEOUT = 300 * Scheduler.MILLISECOND;
+    private static final long LEAVE_TIME = 100 * Scheduler.MILLISECOND;
+    private static final long RUNNING = Long.MAX_VALUE;
+    private static final int BACKLOG_LENGTH = 2_000;
+
+    /** Compression is off because it costs most of the CPU time of gossip, and changes no decision. */
+    private static final GossipSettings GOSSIP = new GossipSettings(
+            "fast",
+            Parameters.FAST,
+            Encryption.OFF,
+            false,
+            AgentSettings.HANDOFF_QUEUE_DEPTH,
+            AgentSettings.QUEUE_CHECK_INTERVAL);
+
+    private final Scheduler scheduler;
+    private final Timeline timeline;
+    private final Node node;
+    private final SplittableRandom random;
+    private final Inbox inbox = new Inbox();
+    private final AtomicReference<Announcements> published;
+    private final Alarm announcerAlarm;
+    private final Alarm gossipAlarm;
+    private final SpeakerCache cache;
+    private final VirtualAgent agent;
+    private final MemberlistGossip gossip;
+    private final CapturePath captures;
+    private final Announcer announcer;
+    private final Queue<Runnable> backlog = new ArrayDeque<>();
+    private long handOverUntil = RUNNING;
+    private long lastWake;
+    private boolean terminating;
+    private boolean announcerStopped;
+    private boolean exited;
+
+    SpeakerProcess(Cluster cluster, Node node, int newestRules, SplittableRandom random) {
+        this.scheduler = cluster.scheduler();
+        this.timeline = cluster.timeline();
+        this.node = node;
+        this.random = random;
+        timeline.enter(node.name());
+        published = new AtomicReference<>(Announcements.none(scheduler.now()));
+        announcerAlarm = new Alarm(scheduler, this::turn);
+        gossipAlarm = new Alarm(scheduler, this::stepGossip);
+        cache = new SpeakerCache(cluster, node, inbox, this::runAndWake, this::synced);
+        agent = new VirtualAgent(cluster.gossipNetwork(), random.split(), () -> gossipAlarm.ringBy(scheduler.now()));
+        Metrics metrics = new Metrics();
+        gossip = new MemberlistGossip(
+                node.name(),
+                node.address(),
+                AgentSettings.PORT,
+                GOSSIP,
+                agentPorts(metrics),
+                agent::create,
+                scheduler::now);
+        captures = new CapturePath(
+                node,
+                new Wiring(
+                        published::get,
+                        this::offer,
+                        new CaptureMetrics(metrics),
+                        this::wake,
+                        scheduler::now,
+                        gossip.stops(),
+                        gossip::dueAt));
+        StatusReporter reporter = new StatusReporter(cluster, node, this::run, random.split());
+        Duration standIn = cluster.layout().has(Layout.Option.NO_STAND_IN) ? Duration.ZERO : Duration.ofMinutes(2);
+        announcer = new Announcer(
+                new Settings(
+                        node.name(), Optional.of(node.address()), false, Duration.ZERO, false, standIn, newestRules),
+                new Surroundings(
+                        cache,
+                        gossip,
+                        node::links,
+                        node::gossipCarrier,
+                        node.kernel()::neighbors,
+                        captures,
+                        inbox,
+                        reporter,
+                        reporter,
+                        scheduler::now,
+                        scheduler::wallMillis),
+                new AnnounceMetrics(metrics, node.name()),
+                new WireMetrics(metrics),
+                published,
+                scheduler.now());
+        gossip.start();
+        wake();
+    }
+
+    private AgentPorts agentPorts(Metrics metrics) {
+        return new AgentPorts(
+                cache::speakerPods,
+                () -> cache.state().nodes().keySet(),
+                cache::isReady,
+                this::wake,
+                () -> {},
+                station -> runAndWake(() -> inbox.testified(station)),
+                new MemberlistMetrics(metrics),
+                (_, _) -> {});
+    }
+
+    /** The API objects as this speaker has read them. */
+    public ApiState view() {
+        return cache.state();
+    }
+
+    /** Whether the process is neither paused nor shutting down. */
+    public boolean isActive() {
+        return !node.isPaused() && !terminating;
+    }
+
+    /** The MAC address with which the speaker would reply to a request for the IP now. */
+    public Optional<MacAddress> replyFor(IpAddress ip, Port port) {
+        Announcements current = published.get();
+        String name = port.segment().name();
+        boolean replies = !node.isPaused()
+                && current.presence(ip, name) == AnnouncedAddresses.Presence.HERE
+                && captures.isOpen(port, ip.family())
+                && !gossip.stops().anySince(current.turnNanos(), scheduler.now());
+        return replies
+                ? Optional.of(new MacAddress(current.mac(ip, name, port.mac().bits())))
+                : Optional.empty();
+    }
+
+    VirtualAgent agent() {
+        return agent;
+    }
+
+    boolean hasJoined(Port port, MacAddress group) {
+        return captures.hasJoined(port, group);
+    }
+
+    void receive(Port port, Frame frame) {
+        if (backlog.size() < BACKLOG_LENGTH && captures.accepts(port, frame)) {
+            long capturedMillis = scheduler.wallMillis();
+            run(() -> captures.deliver(port, frame, capturedMillis));
+        }
+    }
+
+    /** Wakes the announcer after a scheduling latency, which orders the speakers differently for each seed. */
+    void wake() {
+        inbox.wake();
+        if (lastWake != scheduler.now()) {
+            lastWake = scheduler.now();
+            announcerAlarm.ringBy(scheduler.now() + latency());
+        }
+    }
+
+    /** Continues after a pause. The threads resume in any order. */
+    void resume() {
+        announcerAlarm.ringBy(scheduler.now() + latency());
+        gossipAlarm.ringBy(scheduler.now() + latency());
+        scheduler.after(latency(), () -> {
+            while (!backlog.isEmpty() && !node.isPaused()) {
+                run(backlog.remove());
+            }
+        });
+    }
+
+    /** Handles the SIGTERM that follows the deletion of the Pod. */
+    void terminate() {
+        if (terminating) {
+            return;
+        }
+        terminating = true;
+        boolean isReplaced = node.reachesApi()
+                && node.watchLag() < REPLACEMENT_TIMEOUT
+                && cache.isReady(node.name())
+                && !view().node(node.name()).unschedulable()
+                && node.mayStandIn();
+        scheduler.after(
+                isReplaced ? node.watchLag() : REPLACEMENT_TIMEOUT,
+                () -> runAndWake(() -> {
+                    handOverUntil = scheduler.now() + HAND_OVER_TIMEOUT;
+                    announcer.leave(isReplaced);
+                }));
+    }
+
+    void kill() {
+        exited = true;
+        cache.close();
+    }
+
+    private long latency() {
+        return random.nextLong(20_000, 500_000);
+    }
+
+    private void synced() {
+        gossip.podsChanged();
+        gossip.nodesChanged();
+    }
+
+    private boolean offer(Claim claim) {
+        boolean taken = inbox.offer(claim);
+        wake();
+        return taken;
+    }
+
+    private void runAndWake(Runnable action) {
+        run(() -> {
+            action.run();
+            wake();
+        });
+    }
+
+    /** Runs the action now, or after the pause. */
+    private void run(Runnable action) {
+        if (exited) {
+            return;
+        }
+        if (node.isPaused()) {
+            backlog.add(action);
+        } else {
+            timeline.enter(node.name());
+            action.run();
+        }
+    }
+
+    private void stepGossip() {
+        if (!exited && !node.isPaused()) {
+            timeline.enter(node.name());
+            gossipAlarm.ringBy(Math.max(agent.step(), scheduler.now() + 10_000));
+        }
+    }
+
+    private void turn() {
+        if (exited || announcerStopped || node.isPaused()) {
+            return;
+        }
+        timeline.enter(node.name());
+        long due = announcer.turn(scheduler.now());
+        if (handOverUntil != RUNNING && (announcer.isDone() || scheduler.now() >= handOverUntil)) {
+            announcerStopped = true;
+            announcer.stop(scheduler.now());
+            gossip.leave();
+            scheduler.after(LEAVE_TIME, () -> run(node::speakerExited));
+        } else {
+            // A turn takes time, so a loop that is always due does not stop the clock.
+            announcerAlarm.ringBy(Math.max(due, scheduler.now()) + 100_000);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.metallbj.lab.simulation.cluster;
+
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.lab.simulation.time.Timeline;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.speaker.announce.telemetry.AnnouncedServices;
+import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
+import dev.metallbj.speaker.link.Link;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** Writes one speaker's ServiceL2Status objects and its {@code servicesAwayFromHome} condition, and traces its Events. */
+final class StatusReporter implements AnnouncedServices, ServiceEvents {
+    private final Timeline timeline;
+    private final Node node;
+    private final ReportWriter statuses;
+    private final ReportWriter away;
+
+    /** @param process runs an action in the speaker's process */
+    StatusReporter(Cluster cluster, Node node, Consumer<Runnable> process, SplittableRandom random) {
+        this.timeline = cluster.timeline();
+        this.node = node;
+        this.statuses = new ReportWriter(cluster.scheduler(), cluster.api().statuses(), node, process, random);
+        this.away = new ReportWriter(cluster.scheduler(), cluster.api().awayFromHome(), node, process, random);
+    }
+
+    @Override
+    public void announced(String service, Interfaces interfaces, boolean tookOver) {
+        statuses.add(service, tookOver);
+    }
+
+    @Override
+    public void withdrawn(String service) {
+        statuses.remove(service);
+    }
+
+    @Override
+    public void awayFromHome(String service, boolean isAway) {
+        if (isAway) {
+            away.add(service, false);
+        } else {
+            away.remove(service);
+        }
+    }
+
+    @Override
+    public void allDecided() {
+        statuses.start();
+        away.start();
+    }
+
+    @Override
+    public void links(List<Link> links) {
+        // No placement depends on the reported interfaces.
+    }
+
+    @Override
+    public void problems(List<Problem> present) {
+        timeline.trace(node + " reports problems " + present);
+    }
+
+    @Override
+    public void normal(String service, String reason, String message, Map<String, String> annotations) {
+        timeline.trace(node + " Event " + reason + " on " + service + ": " + message);
+    }
+
+    @Override
+    public void warning(String service, String reason, String message) {
+        normal(service, reason, message, Map.of());
+    }
+}

@@ -1,0 +1,161 @@
+package dev.metallbj.lab.simulation.network;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.speaker.packet.ArpPacket;
+import dev.metallbj.speaker.packet.ArpView;
+import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.packet.NdpPacket;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * An ARP or NDP frame, reduced to what both protocols have in common.
+ *
+ * @param senderIp the sender's address, or the advertised address; empty in an ARP probe and in duplicate address
+ *     detection
+ * @param senderMac the MAC address that the frame gives for {@code senderIp}
+ * @param target the address that is requested; equal to {@code senderIp} in an unsolicited announcement
+ * @param overrides whether the frame may replace a cached MAC address
+ */
+@SuppressWarnings("ArrayRecordComponent") // Frames are never compared, and each receiver gets a copy of the bytes.
+public record Frame(
+        byte[] bytes,
+        MacAddress destination,
+        MacAddress source,
+        Kind kind,
+        Optional<IpAddress> senderIp,
+        MacAddress senderMac,
+        IpAddress target,
+        boolean overrides) {
+    private static final long SOLICITED_NODE_MAC = 0x3333_ff00_0000L;
+    private static final long GROUP_BITS = 0xff_ffffL;
+    private static final MacAddress ALL_NODES_MAC = new MacAddress(0x3333_0000_0001L);
+    private static final IpAddress ALL_NODES = IpAddress.parse("ff02::1");
+    private static final IpAddress UNSPECIFIED_V4 = IpAddress.ofV4(0);
+    private static final IpAddress UNSPECIFIED_V6 = new IpAddress(0, 0);
+
+    /** What a frame is for. */
+    public enum Kind {
+        REQUEST,
+        REPLY,
+        /** Gratuitous ARP or an unsolicited neighbor advertisement. */
+        ANNOUNCEMENT
+    }
+
+    /** @throws IllegalArgumentException if the frame is malformed */
+    static Frame decode(byte[] bytes) {
+        if (ArpPacket.decode(bytes, bytes.length) instanceof ArpPacket.Decoded.Valid(ArpPacket arp)) {
+            Kind kind = arp.senderIp().equals(arp.targetIp())
+                    ? Kind.ANNOUNCEMENT
+                    : arp.operation() == ArpView.REQUEST ? Kind.REQUEST : Kind.REPLY;
+            return new Frame(
+                    bytes,
+                    arp.destination(),
+                    arp.source(),
+                    kind,
+                    unless(UNSPECIFIED_V4, arp.senderIp()),
+                    arp.senderMac(),
+                    arp.targetIp(),
+                    true);
+        }
+        if (!(NdpPacket.decode(bytes, bytes.length) instanceof NdpPacket.Decoded.Valid(NdpPacket ndp))) {
+            throw new IllegalArgumentException("malformed frame: " + Arrays.toString(bytes));
+        }
+        if (ndp.message() instanceof NdpPacket.Message.Advertisement flags) {
+            return new Frame(
+                    bytes,
+                    ndp.destination(),
+                    ndp.source(),
+                    flags.solicited() ? Kind.REPLY : Kind.ANNOUNCEMENT,
+                    Optional.of(ndp.target()),
+                    ndp.targetLinkLayer().orElse(ndp.source()),
+                    ndp.target(),
+                    flags.override());
+        }
+        return new Frame(
+                bytes,
+                ndp.destination(),
+                ndp.source(),
+                Kind.REQUEST,
+                unless(UNSPECIFIED_V6, ndp.ipSource()),
+                ndp.sourceLinkLayer().orElse(ndp.source()),
+                ndp.target(),
+                true);
+    }
+
+    private static Optional<IpAddress> unless(IpAddress unspecified, IpAddress address) {
+        return address.equals(unspecified) ? Optional.empty() : Optional.of(address);
+    }
+
+    /** The Ethernet address of an IPv6 address's solicited-node group (RFC 4291 section 2.7.1). */
+    public static MacAddress solicitedNodeMac(IpAddress address) {
+        return new MacAddress(SOLICITED_NODE_MAC | (address.low() & GROUP_BITS));
+    }
+
+    /** Whether a host receives the frame only after it has joined the destination's multicast group. */
+    public boolean needsMembership() {
+        return destination.isGroup() && !destination.isBroadcast() && !destination.equals(ALL_NODES_MAC);
+    }
+
+    /** A kernel's request for an address: unicast if it has a cached MAC address to confirm. */
+    static byte[] request(Port from, IpAddress target, Optional<MacAddress> cached) {
+        if (target.isV4()) {
+            return new ArpPacket(
+                            cached.orElse(MacAddress.BROADCAST),
+                            from.mac(),
+                            ArpView.REQUEST,
+                            from.mac(),
+                            from.address(IpFamily.IPV4),
+                            MacAddress.ZERO,
+                            target)
+                    .encode();
+        }
+        IpAddress group = new IpAddress(ALL_NODES.high(), 0x1_ff00_0000L | (target.low() & GROUP_BITS));
+        return new NdpPacket(
+                        cached.orElse(solicitedNodeMac(target)),
+                        from.mac(),
+                        from.linkLocal(),
+                        cached.isPresent() ? target : group,
+                        new NdpPacket.Message.Solicitation(),
+                        target,
+                        Optional.of(from.mac()),
+                        Optional.empty())
+                .encode();
+    }
+
+    /** A kernel's reply to this request (RFC 826; RFC 4861 section 7.2.4). */
+    byte[] reply(Port from) {
+        if (target.isV4()) {
+            return new ArpPacket(
+                            senderMac,
+                            from.mac(),
+                            ArpView.REPLY,
+                            from.mac(),
+                            target,
+                            senderMac,
+                            senderIp.orElse(UNSPECIFIED_V4))
+                    .encode();
+        }
+        // Linux omits the link-layer address and the Override flag when the solicitation was unicast.
+        boolean multicast = destination.isGroup();
+        return new NdpPacket(
+                        senderIp.isPresent() ? senderMac : ALL_NODES_MAC,
+                        from.mac(),
+                        target,
+                        senderIp.orElse(ALL_NODES),
+                        new NdpPacket.Message.Advertisement(true, senderIp.isPresent(), multicast),
+                        target,
+                        Optional.empty(),
+                        multicast ? Optional.of(from.mac()) : Optional.empty())
+                .encode();
+    }
+
+    String describe(Function<MacAddress, String> names) {
+        String content = kind == Kind.REQUEST
+                ? "who has " + target + senderIp.map(ip -> ", tell " + ip).orElse(" (probe)")
+                : senderIp.orElse(target) + " is at " + names.apply(senderMac);
+        return "> " + names.apply(destination) + " " + kind + " " + content;
+    }
+}

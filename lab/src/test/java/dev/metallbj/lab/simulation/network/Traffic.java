@@ -1,0 +1,9 @@
+package dev.metallbj.lab.simulation.network;
+
+/** The kinds of traffic that an {@link Impairment} can select. */
+public enum Traffic {
+    /** ARP, NDP and the clients' connections. */
+    CLIENT,
+    GOSSIP,
+    API
+}
