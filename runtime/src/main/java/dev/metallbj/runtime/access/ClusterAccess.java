@@ -4,6 +4,7 @@ import dev.metallbj.runtime.access.Reviewer.Review;
 import dev.metallbj.runtime.http.Access;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.ratelimit.TokenBucket;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -30,14 +31,17 @@ public final class ClusterAccess implements Access {
     /** Of each kind. A cluster has one or two Prometheus. */
     private static final int REMEMBERED = 64;
 
-    private static final int QUESTIONS_PER_SECOND = 5;
+    /** Limits token reviews, so that a client that sends invented tokens cannot keep the API server busy. */
+    private static final Duration REVIEW_INTERVAL = Duration.ofMillis(200);
+
+    private static final int REVIEW_BURST = 20;
 
     private final Reviewer reviewer;
     private final String path;
     private final LongSupplier nanos;
     private final RememberedTokens<Decision.Allowed> granted = new RememberedTokens<>(REMEMBERED);
     private final RememberedTokens<Decision.Refused> refused = new RememberedTokens<>(REMEMBERED);
-    private final QuestionBudget budget;
+    private final TokenBucket reviewLimiter;
     private long lastLine;
 
     /**
@@ -54,7 +58,7 @@ public final class ClusterAccess implements Access {
         this.reviewer = reviewer;
         this.path = path;
         this.nanos = nanos;
-        this.budget = new QuestionBudget(QUESTIONS_PER_SECOND, nanos.getAsLong());
+        this.reviewLimiter = new TokenBucket(REVIEW_BURST, REVIEW_INTERVAL, nanos.getAsLong());
         this.lastLine = nanos.getAsLong() - QUIET_NANOS;
     }
 
@@ -74,7 +78,7 @@ public final class ClusterAccess implements Access {
     private synchronized Optional<Decision> withoutAsking(TokenHash hash, long now) {
         Optional<Decision> known =
                 granted.get(hash, now).<Decision>map(one -> one).or(() -> refused.get(hash, now));
-        if (known.isPresent() || budget.take(now)) {
+        if (known.isPresent() || reviewLimiter.tryAcquire(now)) {
             return known;
         }
         return Optional.of(earlier(

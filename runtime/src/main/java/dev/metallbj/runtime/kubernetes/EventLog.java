@@ -49,7 +49,7 @@ final class EventLog {
     private final KubernetesClient client;
     private final String component;
     private final String host;
-    private final EventBudget budget = new EventBudget();
+    private final EventRateLimiter rateLimiter = new EventRateLimiter();
     private long lastNanos;
     private final Map<PendingEvent.Identity, Written> recent = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -66,9 +66,9 @@ final class EventLog {
         this.host = host;
     }
 
-    /** Whether the object may have one more Event now. Asked once per Event, not per attempt. */
+    /** Applies the rate limit. Call it once per Event, not once per attempt. */
     boolean admits(PendingEvent event) {
-        return budget.allows(event.about(), event.at());
+        return rateLimiter.tryAcquire(event);
     }
 
     /**
