@@ -1,24 +1,38 @@
 package dev.metallbj.election;
 
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.election.Decision.Excluded;
 import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Why nobody announces a Service, for the person who looks at it: what is in the way, and what would be right. */
+/** Builds the message of an {@code announceFailed} Event: why no node announces a Service, and how to fix it. Pure. */
 public final class UnannouncedText {
-    /** Characters that an Event may have. */
-    static final int LIMIT = 1024;
+    /** The maximum length of an Event's message, in characters. */
+    static final int MAX_LENGTH = 1024;
 
-    /** Names of nodes given for each rule. */
-    private static final int NAMES = 5;
+    /** The maximum number of nodes, advertisements or values in one list. */
+    private static final int MAX_ITEMS = 5;
 
-    private UnannouncedText() {}
+    private final ServiceView service;
+    private final Optional<Placement> placement;
+
+    /** The number of items to name in each list. With 0, the message contains only counts. */
+    private final int items;
+
+    private UnannouncedText(ServiceView service, Optional<Placement> placement, int items) {
+        this.service = service;
+        this.placement = placement;
+        this.items = items;
+    }
 
     /**
-     * Whether a person should hear of it: not when there is nothing to serve, and not when no pool has the address, which is the controller's to
-     * tell, or another load balancer's address.
+     * Returns whether the reason deserves an Event. A Service without endpoints is normal while it starts or is scaled
+     * to zero. An IP outside all pools is reported by the controller, or belongs to another load balancer.
      */
     public static boolean isWorthSaying(Reason reason) {
         return switch (reason) {
@@ -28,64 +42,110 @@ public final class UnannouncedText {
     }
 
     /**
-     * One sentence, at most {@link #LIMIT} characters.
+     * Returns the message. Lists are shortened until it has at most {@link #MAX_LENGTH} characters.
      *
-     * @param placement which pool has the addresses
-     * @param nobody for a reason that is worth saying
+     * @param placement the pool that contains the Service's IPs, and its advertisements
+     * @param nobody a decision whose reason passes {@link #isWorthSaying}
      */
     public static String of(ServiceView service, Optional<Placement> placement, Nobody nobody) {
-        String address = "LB IP \"" + service.rankingIp() + "\"";
+        for (int items = MAX_ITEMS; ; items--) {
+            String message = new UnannouncedText(service, placement, items).message(nobody);
+            if (message.length() <= MAX_LENGTH || items == 0) {
+                return message;
+            }
+        }
+    }
+
+    private String message(Nobody nobody) {
+        String ip = "LB IP \"" + service.rankingIp() + "\"";
         return switch (nobody.reason()) {
-            case NO_CANDIDATE -> withoutCandidate(address, nobody.excluded());
+            case NO_CANDIDATE -> "no node can announce " + ip + ": " + exclusions(nobody.excluded());
             case SHARED_IP_WITH_SERVICE_SELECTOR ->
-                address
-                        + " is not announced: the service has the annotation metallb.io/allow-shared-ip and one of"
-                        + " its L2Advertisements has serviceSelectors, so two nodes could announce the same IP; use"
-                        + " L2Advertisements without serviceSelectors, or give the service its own IP";
+                ip + " is not announced: the service has the annotation metallb.io/allow-shared-ip and one of its"
+                        + " L2Advertisements has serviceSelectors, so two nodes could announce the same IP; "
+                        + describe(matchingAdvertisements(), "selects services with", UnannouncedText::serviceSelectors)
+                        + "remove spec.serviceSelectors, or give the service its own IP";
             case NO_MATCHING_ADVERTISEMENT, NO_ENDPOINTS, IP_NOT_ALLOWED ->
-                "no L2Advertisement covers " + address
-                        + placement
-                                .map(one -> " of pool \"" + one.pool() + "\"")
-                                .orElse("")
-                        + " for this service: create one whose ipAddressPools or ipAddressPoolSelectors select the pool (or"
-                        + " that has neither), and whose serviceSelectors match the service's labels (or that has none)";
+                "no L2Advertisement covers " + ip
+                        + placement.map(p -> " of pool \"" + p.pool() + "\"").orElse("") + " for this service: "
+                        + missingAdvertisementFix();
         };
     }
 
-    private static String withoutCandidate(String address, List<Excluded> excluded) {
+    private String missingAdvertisementFix() {
+        if (poolAdvertisements().isEmpty()) {
+            return "create one whose ipAddressPools or ipAddressPoolSelectors select the pool (or that has neither),"
+                    + " and whose serviceSelectors match the service's labels (or that has none)";
+        }
+        return describe(poolAdvertisements(), "selects only services with", UnannouncedText::serviceSelectors)
+                + "label the service, or change spec.serviceSelectors";
+    }
+
+    private String exclusions(List<Excluded> excluded) {
         if (excluded.isEmpty()) {
-            return "no node can announce " + address + ": the cluster has no nodes";
+            return "the cluster has no nodes";
         }
-        // Names of nodes may be as long as 253 characters.
-        for (int names = NAMES; names > 0; names--) {
-            String text = withoutCandidate(address, excluded, names);
-            if (text.length() <= LIMIT) {
-                return text;
-            }
-        }
-        return withoutCandidate(address, excluded, 0);
+        return excluded.stream().map(this::exclusion).collect(Collectors.joining("; "));
     }
 
-    private static String withoutCandidate(String address, List<Excluded> excluded, int names) {
-        StringBuilder text = new StringBuilder("no node can announce " + address);
-        String separator = ": ";
-        for (Excluded one : excluded) {
-            text.append(separator).append(one.rule()).append(": ").append(nodes(one.nodes(), names));
-            if (!one.rule().remedy().isEmpty()) {
-                text.append(" (").append(one.rule().remedy()).append(')');
-            }
-            separator = "; ";
-        }
-        return text.toString();
+    private String exclusion(Excluded excluded) {
+        int count = excluded.nodes().size();
+        String nodes = items > 0 ? join(excluded.nodes(), ", ") : count + (count == 1 ? " node" : " nodes");
+        String fix = fix(excluded.rule());
+        return excluded.rule() + ": " + nodes + (fix.isEmpty() ? "" : " (" + fix + ")");
     }
 
-    private static String nodes(List<String> nodes, int names) {
-        int left = nodes.size() - names;
-        if (names == 0) {
-            return nodes.size() == 1 ? "1 node" : nodes.size() + " nodes";
-        }
-        return left <= 0
-                ? String.join(", ", nodes)
-                : String.join(", ", nodes.subList(0, names)) + " and " + left + " more";
+    private String fix(Exclusion rule) {
+        return switch (rule) {
+            case NETWORK_UNAVAILABLE -> "check the network plugin";
+            case NOT_SELECTED ->
+                describe(matchingAdvertisements(), "selects only nodes with", ad -> selectors(ad.nodeSelectors()))
+                        + "label a node, or change spec.nodeSelectors";
+            case NO_LOCAL_ENDPOINT -> "run a ready Pod of the service on one of these nodes";
+            case NO_INTERFACE ->
+                describe(matchingAdvertisements(), "allows only interface", L2Advertisement::interfaces)
+                        + "change spec.interfaces, or bring the interface up";
+            default -> rule.remedy();
+        };
+    }
+
+    /**
+     * Names the advertisements that set a field, with the field's values, as in {@code L2Advertisement "big" allows
+     * only interface ens192: }. Returns an empty string if there is nothing to name.
+     */
+    private String describe(
+            List<L2Advertisement> advertisements, String verb, Function<L2Advertisement, List<String>> field) {
+        List<String> clauses = advertisements.stream()
+                .filter(ad -> !field.apply(ad).isEmpty())
+                .map(ad -> "L2Advertisement \"" + ad.name() + "\" " + verb + " " + join(field.apply(ad), " or "))
+                .toList();
+        return clauses.isEmpty() || items == 0 ? "" : join(clauses, ", ") + ": ";
+    }
+
+    private List<L2Advertisement> poolAdvertisements() {
+        return placement.map(Placement::advertisements).orElse(List.of());
+    }
+
+    private List<L2Advertisement> matchingAdvertisements() {
+        List<L2Advertisement> matching = poolAdvertisements().stream()
+                .filter(ad -> ad.selectsService(service.labels()))
+                .toList();
+        // None matches only under a rule set that ignores serviceSelectors, where all of them apply.
+        return matching.isEmpty() ? poolAdvertisements() : matching;
+    }
+
+    private static List<String> serviceSelectors(L2Advertisement advertisement) {
+        return selectors(advertisement.serviceSelectors());
+    }
+
+    private static List<String> selectors(List<LabelSelector> selectors) {
+        return selectors.stream().map(selector -> "\"" + selector + "\"").toList();
+    }
+
+    private String join(List<String> values, String separator) {
+        int omitted = values.size() - items;
+        return omitted <= 0
+                ? String.join(separator, values)
+                : String.join(separator, values.subList(0, items)) + " and " + omitted + " more";
     }
 }

@@ -3,7 +3,10 @@ package dev.metallbj.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.election.Decision.Excluded;
 import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
@@ -33,7 +36,7 @@ class UnannouncedTextTest {
                 "no node can announce LB IP \"198.51.100.7\": no live speaker: a, b; label"
                         + " node.kubernetes.io/exclude-from-external-load-balancers: c (to use them anyway, remove the label"
                         + " or start the speakers with --ignore-exclude-lb); not selected by any L2Advertisement for the"
-                        + " service: d, e, f, g, h and 17 more",
+                        + " service: d, e, f, g, h and 17 more (label a node, or change spec.nodeSelectors)",
                 text(
                         new Excluded(Exclusion.NO_LIVE_SPEAKER, List.of("a", "b")),
                         new Excluded(Exclusion.EXCLUDED_BY_LABEL, List.of("c")),
@@ -46,7 +49,7 @@ class UnannouncedTextTest {
     }
 
     @Test
-    void itIsNeverLongerThanAnEventMayBe() {
+    void longNodeListsAreShortenedToFitAnEvent() {
         for (int length : List.of(1, 20, 63, 100, 253)) {
             List<String> nodes = IntStream.range(0, 1000)
                     .mapToObj(i -> "n".repeat(length) + i)
@@ -55,7 +58,7 @@ class UnannouncedTextTest {
             for (Exclusion rule : Exclusion.values()) {
                 all.add(new Excluded(rule, nodes));
                 String text = text(all.toArray(Excluded[]::new));
-                assertTrue(text.length() <= UnannouncedText.LIMIT, () -> text.length() + ": " + text);
+                assertTrue(text.length() <= UnannouncedText.MAX_LENGTH, () -> text.length() + ": " + text);
                 all.forEach(one -> assertTrue(text.contains(one.rule().toString()), text));
                 assertTrue(text.contains("and 995 more") || length > 1, text);
             }
@@ -63,12 +66,80 @@ class UnannouncedTextTest {
     }
 
     @Test
-    void otherReasonsSayWhatWouldBeRight() {
+    void otherReasonsSuggestAFix() {
         Optional<Placement> placed = Optional.of(new Placement("main", List.of()));
         String none = UnannouncedText.of(WEB, placed, new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of()));
         assertTrue(none.startsWith("no L2Advertisement covers LB IP \"198.51.100.7\" of pool \"main\""), none);
         String shared = UnannouncedText.of(WEB, placed, new Nobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of()));
         assertTrue(shared.contains("allow-shared-ip") && shared.contains("serviceSelectors"), shared);
+    }
+
+    @Test
+    void wrongInterfaceNamesTheAdvertisementTheInterfaceAndTheFix() throws InvalidTextException {
+        assertEquals(
+                "no node can announce LB IP \"198.51.100.7\": none of the allowed interfaces is up: n1, n2"
+                        + " (L2Advertisement \"big\" allows only interface ens192 or ens224: change spec.interfaces, or"
+                        + " bring the interface up)",
+                text(
+                        excluding(Exclusion.NO_INTERFACE),
+                        advertisement("big", List.of(), List.of("ens192", "ens224"), List.of()),
+                        advertisement("for-other-services", List.of(), List.of("eth0"), selector("app", "db"))));
+    }
+
+    @Test
+    void selectorsThatMatchNothingAreQuoted() throws InvalidTextException {
+        assertEquals(
+                "no node can announce LB IP \"198.51.100.7\": not selected by any L2Advertisement for the service: n1,"
+                        + " n2 (L2Advertisement \"edge\" selects only nodes with \"rack=7\": label a node, or change"
+                        + " spec.nodeSelectors)",
+                text(
+                        excluding(Exclusion.NOT_SELECTED),
+                        advertisement("edge", selector("rack", "7"), List.of(), List.of())));
+        assertEquals(
+                "no L2Advertisement covers LB IP \"198.51.100.7\" of pool \"main\" for this service: L2Advertisement"
+                        + " \"db\" selects only services with \"app=db\": label the service, or change"
+                        + " spec.serviceSelectors",
+                text(
+                        new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of()),
+                        advertisement("db", List.of(), List.of(), selector("app", "db"))));
+    }
+
+    @Test
+    void longAdvertisementsAreShortenedToFitAnEvent() throws InvalidTextException {
+        for (int length : List.of(1, 63, 253, 5_000)) {
+            L2Advertisement[] advertisements = new L2Advertisement[50];
+            List<LabelSelector> selector = selector("k".repeat(63), "v".repeat(63));
+            Arrays.fill(
+                    advertisements, advertisement("a".repeat(253), selector, List.of("e".repeat(length)), selector));
+            for (Nobody nobody : List.of(
+                    excluding(Exclusion.values()),
+                    new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of()),
+                    new Nobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of()))) {
+                String text = text(nobody, advertisements);
+                assertTrue(text.length() <= UnannouncedText.MAX_LENGTH && text.contains(" spec."), text);
+            }
+        }
+    }
+
+    private static Nobody excluding(Exclusion... rules) {
+        return new Nobody(
+                Reason.NO_CANDIDATE,
+                Arrays.stream(rules)
+                        .map(rule -> new Excluded(rule, List.of("n1", "n2")))
+                        .toList());
+    }
+
+    private static List<LabelSelector> selector(String key, String value) throws InvalidTextException {
+        return List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel(key, value))));
+    }
+
+    private static L2Advertisement advertisement(
+            String name, List<LabelSelector> nodes, List<String> interfaces, List<LabelSelector> services) {
+        return new L2Advertisement(name, List.of(), List.of(), nodes, interfaces, services, List.of());
+    }
+
+    private static String text(Nobody nobody, L2Advertisement... advertisements) {
+        return UnannouncedText.of(WEB, Optional.of(new Placement("main", List.of(advertisements))), nobody);
     }
 
     private static String text(Excluded... excluded) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.gossip.Group.Peer;
@@ -16,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A Service that nobody announces is said to be so by one speaker, once. */
+/** Exactly one speaker reports a Service that no node announces, and reports each cause once. */
 class UnannouncedTest {
     private static final List<String> NODES = List.of("node-1", "node-2");
     private static final Map<String, String> EXCLUDED = Map.of(NodeView.EXCLUDE_LABEL, "");
 
-    /** Of which this speaker, or the other, is the first. */
+    /** IPs whose node order starts with this speaker's node, and with the other node. */
     private static final String OURS = firstIs("node-1");
 
     private static final String THEIRS = firstIs("node-2");
@@ -34,7 +36,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void theRulesAndTheirNodesAreNamedAfterAWhileAndOnce() {
+    void reportsRulesAndNodesOnceAfterTheViewSettles() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
         bench.pass(Duration.ofMillis(2_900));
@@ -48,21 +50,21 @@ class UnannouncedTest {
     }
 
     @Test
-    void theOtherSpeaksWhereItComesFirst() {
+    void leavesTheReportToTheFirstSpeakerInTheNodeOrder() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", THEIRS);
         bench.pass(Duration.ofMinutes(1));
         assertEquals(List.of(), bench.events);
-        bench.gossip.speaker(2, Status.DEAD, bench.now); // heard of since it was due, so it has spoken
+        bench.gossip.speaker(2, Status.DEAD, bench.now); // It was alive when the report was due.
         bench.pass(Duration.ofMinutes(3));
-        assertEquals(List.of(), bench.events, "was said, and the new list of nodes can wait");
+        assertEquals(List.of(), bench.events, "only the node list has changed");
         bench.pass(Duration.ofMinutes(2));
         assertEquals(1, bench.events.size());
         assertTrue(bench.events.getFirst().contains("no live speaker: node-2; label"), bench.events.getFirst());
     }
 
     @Test
-    void whatADeadSpeakerCannotHaveSaidIsSaidByTheNext() {
+    void reportsForASpeakerThatDiedBeforeItsReportWasDue() {
         exclude("node-1", "node-2");
         bench.pass(Duration.ofSeconds(20));
         long heard = bench.now;
@@ -76,7 +78,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void anOriginalIsNotWaitedFor() {
+    void doesNotLeaveTheReportToAMetalLbSpeaker() {
         exclude("node-1", "node-2");
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("web", THEIRS);
@@ -85,7 +87,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void withoutGossipTheFirstNodeSpeaks() {
+    void firstNodeReportsWithoutGossip() {
         bench.gossip.phase(Phase.OFF, 0);
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
@@ -96,7 +98,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void whatIsOverSoonIsNotSaid() {
+    void ignoresAShortFailure() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
         bench.pass(Duration.ofSeconds(2));
@@ -109,7 +111,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void nothingIsSaidWithoutEndpointsOrOfAddressesOfOthers() {
+    void ignoresServicesWithoutEndpointsAndForeignIps() {
         exclude("node-1", "node-2");
         bench.cluster.service("idle", false, OURS);
         bench.cluster.service("foreign", firstIs("node-1", "203.0.113."));
@@ -118,7 +120,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void nodesThatComeAndGoAreNoStorm() {
+    void limitsEventsWhileANodeFlaps() {
         bench.cluster.service("web", OURS);
         exclude("node-1", "node-2");
         bench.pass(Duration.ofSeconds(10));
@@ -131,7 +133,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void comingAndGoingOfTheReasonIsNoStormEither() {
+    void limitsEventsWhileTheSameCauseRecurs() {
         bench.cluster.service("web", OURS);
         for (int i = 0; i < 360; i++) {
             exclude("node-1", "node-2");
@@ -145,13 +147,63 @@ class UnannouncedTest {
     }
 
     @Test
-    void withoutAnAdvertisementItSaysWhatIsWanted() {
+    void reportsAMissingAdvertisement() {
         bench.cluster.config = new Config(FakeCluster.config(List.of()).pools(), List.of());
         bench.cluster.service("web", OURS);
         bench.pass(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size());
         assertTrue(
                 bench.events.getFirst().contains("announceFailed: no L2Advertisement covers"), bench.events.getFirst());
+    }
+
+    @Test
+    void reportsEachChangedCauseWithoutWaitingForTheRepeatInterval() throws Exception {
+        bench.cluster.service("web", OURS);
+        for (String rack : List.of("7", "8", "7")) {
+            selectRack(rack);
+            bench.pass(Duration.ofSeconds(4));
+            assertLastEvent("L2Advertisement \"edge\" selects only nodes with \"rack=" + rack + "\"");
+        }
+        exclude("node-1", "node-2");
+        bench.pass(Duration.ofSeconds(4));
+        assertLastEvent(NodeView.EXCLUDE_LABEL);
+        assertEquals(4, bench.events.size(), bench.events::toString);
+    }
+
+    @Test
+    void reportsAnotherCauseSoonAfterARecovery() throws Exception {
+        bench.cluster.service("web", OURS);
+        for (boolean sameCauseFirst : List.of(false, true)) {
+            exclude("node-1", "node-2");
+            bench.pass(Duration.ofSeconds(4));
+            assertLastEvent(NodeView.EXCLUDE_LABEL);
+            Config healthy = bench.cluster.config;
+            include("node-1", "node-2");
+            bench.pass(Duration.ofSeconds(4));
+            assertLastEvent("nodeAssigned");
+            if (sameCauseFirst) {
+                exclude("node-1", "node-2");
+                bench.pass(Duration.ofSeconds(4));
+                include("node-1", "node-2");
+            }
+            selectRack("7");
+            bench.pass(Duration.ofSeconds(4));
+            assertLastEvent("rack=7");
+            bench.cluster.config = healthy;
+        }
+    }
+
+    private void selectRack(String rack) throws Exception {
+        List<LabelSelector> nodes =
+                List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", rack))));
+        bench.cluster.config = new Config(
+                bench.cluster.config.pools(),
+                List.of(new L2Advertisement("edge", List.of(), List.of(), nodes, List.of(), List.of(), List.of())));
+        bench.inbox.clusterChanged();
+    }
+
+    private void assertLastEvent(String expected) {
+        assertTrue(bench.events.getLast().contains(expected), bench.events::toString);
     }
 
     private void exclude(String... nodes) {

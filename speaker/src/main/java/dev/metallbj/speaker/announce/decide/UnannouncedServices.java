@@ -1,9 +1,12 @@
 package dev.metallbj.speaker.announce.decide;
 
 import dev.metallbj.election.Decision;
+import dev.metallbj.election.Decision.Excluded;
 import dev.metallbj.election.Decision.Nobody;
+import dev.metallbj.election.Exclusion;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
+import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.UnannouncedText;
 import dev.metallbj.speaker.gossip.Group;
@@ -12,38 +15,49 @@ import dev.metallbj.speaker.gossip.Group.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Sees to it that somebody says why a Service with an address is announced by nobody: one Warning, from one speaker. All speakers come to the same
- * decision, so the first live one in the order of the address speaks, and the others remember that it did. Owned by the announcer's loop thread.
+ * Reports why no node announces a Service that has an IP. All speakers reach the same decision, so only the first live
+ * speaker in the IP's node order emits the Warning, and the other speakers record that it did. A new cause is reported
+ * after {@link #SETTLE_TIME}, and an unchanged cause at most once per {@link #REPEAT_INTERVAL}. Times are monotonic
+ * nanoseconds. Owned by the announcer's loop thread.
  */
 final class UnannouncedServices {
-    /** Views are put together from several watches and from gossip; what is over by then was none. */
-    static final long SETTLE = Duration.ofSeconds(3).toNanos();
+    /** The view combines several watches and gossip, so a failure that ends within this time is not reported. */
+    private static final long SETTLE_TIME = Duration.ofSeconds(3).toNanos();
 
-    /** Between two Warnings about one Service: nodes that come and go change the text each time. */
-    static final long PAUSE = Duration.ofMinutes(5).toNanos();
+    /** Without this limit, a flapping node would cause a Warning for every Service each time it joins or leaves. */
+    private static final long REPEAT_INTERVAL = Duration.ofMinutes(5).toNanos();
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** One Service. Its text is made anew when it is needed: with many nodes it is long. */
-    private static final class Case {
-        boolean open;
+    /** The reporting state of one Service. It keeps only hashes, because a message can be a kilobyte long. */
+    private static final class Failure {
+        boolean active;
 
-        /** When to speak; of a closed case, when to forget it. */
+        /** When to report an active failure, or when to forget one that has ended. */
         long dueAt = NEVER;
 
-        boolean isSaid;
-        int said;
-        long saidAt;
-        String saidBy = "";
+        boolean reported;
+        int messageHash;
+        int causeHash;
+        long reportedAt;
+        String reportedBy = "";
+
+        /** Returns the first time, not before {@code time}, at which this cause may be reported. */
+        long earliestReport(int cause, long time) {
+            return reported && cause == causeHash ? Math.max(time, reportedAt + REPEAT_INTERVAL) : time;
+        }
     }
 
     private final String node;
     private final Consumer<Notice> notices;
-    private final Map<String, Case> cases = new HashMap<>();
+    private final Map<String, Failure> failures = new HashMap<>();
     private Group group = Group.OFF;
     private Members members = Members.EVERY_NODE;
     private long nextDue = NEVER;
@@ -53,129 +67,140 @@ final class UnannouncedServices {
         this.notices = notices;
     }
 
-    /** The speakers have changed. What a dead one was to say after its last sign of life, it may not have said. */
+    /** Updates the membership. A report that was due from a dead speaker after its last contact becomes due again. */
     void follow(Group present, Members live) {
         members = live;
         if (group.equals(present)) {
             return;
         }
         group = present;
-        for (Case one : cases.values()) {
-            Peer by = present.peers().get(one.saidBy);
-            if (one.open && one.isSaid && by != null && by.status() == Status.DEAD && by.heardAt() - one.saidAt < 0) {
-                one.isSaid = false;
-                dueAt(one, Math.min(one.dueAt, one.saidAt));
+        for (Failure failure : failures.values()) {
+            Peer reporter = present.peers().get(failure.reportedBy);
+            if (failure.active
+                    && failure.reported
+                    && reporter != null
+                    && reporter.status() == Status.DEAD
+                    && reporter.heardAt() - failure.reportedAt < 0) {
+                failure.reported = false;
+                schedule(failure, Math.min(failure.dueAt, failure.reportedAt));
             }
         }
     }
 
     /**
-     * The Service was decided.
+     * Records the result of a Service's election, and reports a failure if it is due.
      *
-     * @param known with the order of the nodes for its address, and its pool
+     * @param known provides the node order for the Service's IP, and its pool
      */
     void decided(String service, ServiceView view, ServiceState known, Decision decision, long now) {
         if (!(decision instanceof Nobody nobody) || !UnannouncedText.isWorthSaying(nobody.reason())) {
             close(service);
             return;
         }
-        Case one = cases.computeIfAbsent(service, _ -> new Case());
-        if (!one.open) {
-            one.open = true;
-            one.said = 0; // another time, even if for the same reason
-            dueLater(one, now);
-        } else if (one.dueAt <= now || one.dueAt == NEVER) {
-            String text = UnannouncedText.of(view, known.placement, nobody);
-            if (one.isSaid && text.hashCode() == one.said) {
-                one.dueAt = NEVER;
-            } else if (one.dueAt == NEVER) {
-                dueLater(one, now);
-            } else {
-                say(service, view, known.order, one, text, now);
+        Failure failure = failures.computeIfAbsent(service, _ -> new Failure());
+        int cause = causeHash(view, known.placement, nobody);
+        long settledAt = failure.earliestReport(cause, now + SETTLE_TIME);
+        if (!failure.active) {
+            failure.active = true;
+            failure.messageHash = 0; // A recurrence is reported even if its message is the same.
+            schedule(failure, settledAt);
+            return;
+        }
+        if (failure.dueAt > now && failure.dueAt != NEVER) {
+            schedule(failure, Math.min(failure.dueAt, settledAt));
+            return;
+        }
+        String message = UnannouncedText.of(view, known.placement, nobody);
+        if (failure.reported && message.hashCode() == failure.messageHash) {
+            failure.dueAt = NEVER;
+        } else if (failure.dueAt == NEVER || failure.earliestReport(cause, now) > now) {
+            schedule(failure, settledAt);
+        } else {
+            failure.dueAt = NEVER;
+            failure.reported = true;
+            failure.messageHash = message.hashCode();
+            failure.causeHash = cause;
+            failure.reportedAt = now;
+            failure.reportedBy = selectReporter(known.order);
+            if (failure.reportedBy.equals(node)) {
+                notices.accept(new Notice.Unannounced(service, view.rankingIp(), message));
             }
         }
     }
 
-    private void dueLater(Case one, long now) {
-        long settled = now + SETTLE;
-        dueAt(one, one.isSaid ? Math.max(settled, one.saidAt + PAUSE) : settled);
+    /** Hashes the rules and the configuration behind a failure, but not which nodes exist or have a live speaker. */
+    private static int causeHash(ServiceView view, Optional<Placement> placement, Nobody nobody) {
+        List<Exclusion> rules = nobody.excluded().stream()
+                .map(Excluded::rule)
+                .filter(rule -> rule != Exclusion.NO_LIVE_SPEAKER)
+                .toList();
+        return Objects.hash(nobody.reason(), rules, placement, view.rankingIp(), view.labels());
     }
 
-    /** The Service is gone, or needs no announcement. */
+    /** Ends the failure of a Service that is announced again, was deleted or needs no announcement. */
     void close(String service) {
-        Case one = cases.get(service);
-        if (one == null) {
+        Failure failure = failures.get(service);
+        if (failure == null) {
             return;
         }
-        one.open = false;
-        if (one.isSaid) {
-            dueAt(one, one.saidAt + PAUSE); // should it come again soon, it is not said at once
+        failure.active = false;
+        if (failure.reported) {
+            schedule(failure, failure.reportedAt + REPEAT_INTERVAL); // Kept so that a recurrence is rate-limited.
         } else {
-            cases.remove(service);
+            failures.remove(service);
         }
     }
 
     /**
-     * What time alone brings.
+     * Handles the timers that have expired.
      *
-     * @param maySay whether what this node knows of the others can be relied on
-     * @param again gets the Services whose text is due: they have to be decided anew
+     * @param mayReport whether this speaker's view of the membership is reliable
+     * @param again receives the Services whose report is due; the caller must run their election again
      */
-    void tick(long now, boolean maySay, Consumer<String> again) {
+    void tick(long now, boolean mayReport, Consumer<String> again) {
         if (now < nextDue) {
             return;
         }
         nextDue = NEVER;
-        for (Iterator<Map.Entry<String, Case>> all = cases.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<String, Case> entry = all.next();
-            Case one = entry.getValue();
-            if (one.dueAt > now) {
-                nextDue = Math.min(nextDue, one.dueAt);
-            } else if (!one.open) {
-                all.remove();
+        for (Iterator<Map.Entry<String, Failure>> entries = failures.entrySet().iterator(); entries.hasNext(); ) {
+            Map.Entry<String, Failure> entry = entries.next();
+            Failure failure = entry.getValue();
+            if (failure.dueAt > now) {
+                nextDue = Math.min(nextDue, failure.dueAt);
+            } else if (!failure.active) {
+                entries.remove();
             } else {
-                if (maySay) {
+                if (mayReport) {
                     again.accept(entry.getKey());
                 } else {
-                    one.dueAt = now + SETTLE;
+                    failure.dueAt = now + SETTLE_TIME;
                 }
-                nextDue = Math.min(nextDue, now + SETTLE); // should nothing come of it
+                nextDue = Math.min(nextDue, now + SETTLE_TIME); // Retries if the election does not run.
             }
         }
     }
 
-    /** When {@link #tick} has something to do next. */
+    /** Returns when {@link #tick} must be called next. */
     long nextDue() {
         return nextDue;
     }
 
-    private void dueAt(Case one, long time) {
-        one.dueAt = time;
+    private void schedule(Failure failure, long time) {
+        failure.dueAt = time;
         nextDue = Math.min(nextDue, time);
     }
 
-    private void say(String service, ServiceView view, NodeOrder order, Case one, String text, long now) {
-        one.dueAt = NEVER;
-        one.isSaid = true;
-        one.said = text.hashCode();
-        one.saidAt = now;
-        one.saidBy = spokesman(order);
-        if (one.saidBy.equals(node)) {
-            notices.accept(new Notice.Unannounced(service, view.rankingIp(), text));
-        }
-    }
-
-    private String spokesman(NodeOrder order) {
+    private String selectReporter(NodeOrder order) {
         for (String name : order.nodes()) {
-            if (speaks(name)) {
+            if (canReport(name)) {
                 return name;
             }
         }
-        return node; // no live speaker's node is known: better twice than never
+        return node; // No known node has a live speaker. A duplicate Event is better than none.
     }
 
-    /** An original says nothing of the kind; without gossip nobody knows which is one. */
-    private boolean speaks(String name) {
+    /** MetalLB's speakers do not emit this Event, but they can be recognized only through gossip. */
+    private boolean canReport(String name) {
         if (group.phase() == Group.Phase.OFF) {
             return members.isLive(name);
         }
