@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Three nodes, controller, speakers, some Services, and a browser where the controller's loopback address is. One thread. */
 public final class PageCluster implements AutoCloseable {
@@ -48,8 +49,8 @@ public final class PageCluster implements AutoCloseable {
             """;
 
     private final Lab lab;
-    private final Browser browser;
     private final Map<Node, Program> speakers = new LinkedHashMap<>();
+    private Optional<Browser> browser = Optional.empty();
     private Program controller;
 
     private PageCluster(Lab lab) {
@@ -57,7 +58,6 @@ public final class PageCluster implements AutoCloseable {
         lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
         this.controller = lab.startController();
         lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
-        this.browser = Browser.start(lab.processes(), lab.segment().namespace());
         controller.awaitReady(PATIENCE);
         speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE));
         Await.require(
@@ -90,9 +90,12 @@ public final class PageCluster implements AutoCloseable {
         return lab;
     }
 
-    /** What the page is seen in. */
+    /** Returns a browser that can reach {@link #URL}. The first call starts it. */
     public Browser browser() {
-        return browser;
+        if (browser.isEmpty()) {
+            browser = Optional.of(Browser.start(lab.processes(), lab.segment().namespace()));
+        }
+        return browser.orElseThrow();
     }
 
     /** Of a node. */
@@ -167,7 +170,7 @@ public final class PageCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        browser.close();
+        browser.ifPresent(Browser::close);
         lab.close();
     }
 }

@@ -1,0 +1,166 @@
+package dev.metallbj.lab.plugin;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs the plugin with its own home and temporary directories, and checks after each command that it has left no
+ * process and no file behind. One thread.
+ */
+final class Plugin implements AutoCloseable {
+    static final Path SCRIPT = ProjectFiles.get("plugin/kubectl-metallb");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** The only programs on the plugin's PATH besides kubectl. There is no browser for {@code ui} to open. */
+    private static final List<String> POSIX_TOOLS = List.of(
+            "awk", "cat", "grep", "head", "mkfifo", "mktemp", "rm", "sed", "sleep", "sort", "stty", "tail", "tr");
+
+    private final Path directory;
+    private final Path temporary;
+    private final Map<String, String> environment;
+
+    /** The exit code and output of a command. */
+    record Result(int exit, String out, String err) {
+        /** Asserts the exit code, and that standard output contains each part. */
+        Result expect(int expectedExit, String... parts) {
+            assertEquals(expectedExit, exit, this::toString);
+            Stream.of(parts).forEach(part -> assertTrue(out.contains(part), () -> part + " is not in " + this));
+            return this;
+        }
+
+        /** Asserts the exit code, and that the first line of standard error contains each part. */
+        Result expectError(int expectedExit, String... parts) {
+            assertEquals(expectedExit, exit, this::toString);
+            String line = err.lines().findFirst().orElse("");
+            Stream.of(parts).forEach(part -> assertTrue(line.contains(part), () -> part + " is not in " + this));
+            return this;
+        }
+    }
+
+    private Plugin(Path kubeconfig) throws IOException {
+        directory = Files.createTempDirectory("plugin");
+        temporary = Files.createDirectory(directory.resolve("tmp"));
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        for (String tool : POSIX_TOOLS) {
+            Files.createSymbolicLink(bin.resolve(tool), Commands.find(tool).orElseThrow());
+        }
+        Files.createSymbolicLink(bin.resolve("kubectl-metallb"), SCRIPT);
+        Files.createSymbolicLink(bin.resolve("kubectl_complete-metallb"), SCRIPT);
+        environment = Map.of(
+                "PATH", bin.toString(),
+                "HOME", directory.toString(),
+                "TMPDIR", temporary.toString(),
+                "KUBECONFIG", kubeconfig.toString());
+    }
+
+    /** Returns a plugin that uses this kubectl and its kubeconfig. */
+    static Plugin with(Kubectl kubectl) throws IOException {
+        Plugin plugin = new Plugin(kubectl.kubeconfig());
+        Files.createSymbolicLink(plugin.directory.resolve("bin/kubectl"), kubectl.program());
+        return plugin;
+    }
+
+    /** Returns a plugin that finds no kubectl, for tests of the command line alone. */
+    static Plugin withoutKubectl() throws IOException {
+        return new Plugin(Path.of("/nonexistent"));
+    }
+
+    /** Runs {@code kubectl metallb} with the space-separated arguments. */
+    Result run(String arguments) {
+        return finish(start(arguments));
+    }
+
+    /** Runs shell completion for a command line that ends at the cursor, and returns the suggestions. */
+    List<String> complete(String line) {
+        Result result = finish(start("kubectl_complete-metallb", List.of(line.split(" ", -1))));
+        assertEquals("", result.err());
+        List<String> lines = result.expect(0).out().lines().toList();
+        assertTrue(lines.getLast().matches(":\\d+"), result::toString);
+        return lines.subList(0, lines.size() - 1).stream()
+                .map(suggestion -> suggestion.split("\t", -1)[0])
+                .toList();
+    }
+
+    /** Starts a command without waiting for it. Pass the process to {@link #finish}. */
+    Process start(String arguments) {
+        return start("kubectl-metallb", arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
+    }
+
+    private Process start(String program, List<String> arguments) {
+        List<String> argv = new ArrayList<>(
+                List.of(directory.resolve("bin").resolve(program).toString()));
+        argv.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(argv)
+                .redirectOutput(directory.resolve("out").toFile())
+                .redirectError(directory.resolve("err").toFile());
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits for a command to exit, and asserts that it has cleaned up. */
+    Result finish(Process process) {
+        try {
+            boolean exited = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            List<ProcessHandle> leftovers =
+                    ProcessHandle.allProcesses().filter(this::isOurs).toList();
+            List<String> commands = leftovers.stream()
+                    .map(leftover -> leftover.info().commandLine().orElse("?"))
+                    .toList();
+            leftovers.forEach(ProcessHandle::destroyForcibly);
+            String out = Files.readString(directory.resolve("out"));
+            String err = Files.readString(directory.resolve("err"));
+            assertTrue(exited, () -> "timed out after printing " + out + err);
+            assertEquals(List.of(), commands, "processes left behind");
+            try (Stream<Path> files = Files.list(temporary)) {
+                assertEquals(List.of(), files.toList(), "files left behind");
+            }
+            return new Result(process.exitValue(), out, err);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** An orphan is no longer a descendant, but it still has the TMPDIR that it inherited. */
+    private boolean isOurs(ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), ISO_8859_1)
+                    .contains("TMPDIR=" + temporary + "\0");
+        } catch (IOException e) {
+            return false; // It has exited, or it belongs to another user.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
