@@ -1,9 +1,13 @@
-package dev.metallbj.lab.cluster;
+package dev.metallbj.lab.plugin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.ClusterNode;
+import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -154,6 +158,18 @@ class PluginE2eIT {
         installation().awaitAnnouncer(ip, other, Duration.ofSeconds(1));
         askUntil(before.name(), "history").is(0, "default/" + SERVICE, before.name(), other.name());
         ask("spread").is(0);
+    }
+
+    @Test
+    @Order(4)
+    void spreadChangesOnlyTheGivenNamespaceAndCommandsLeaveNoProcess() throws Exception {
+        try (Plugin plugin = Plugin.with(cluster().kubectl())) {
+            plugin.run("status").expect(0);
+            String[] version = {"get", "service", SERVICE, "-o", "jsonpath={.metadata.resourceVersion}"};
+            String before = installation().kubectl(version);
+            plugin.run("spread -n kube-public").expect(0);
+            assertEquals(before, installation().kubectl(version));
+        }
     }
 
     @Test
