@@ -3,11 +3,20 @@ package dev.metallbj.runtime.kubernetes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.runtime.kubernetes.model.Condition;
+import dev.metallbj.runtime.kubernetes.model.LoadBalancerStatus;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the controller keeps of the annotation that names a Service's home. */
 class HomeAnnotationTest {
@@ -34,6 +43,27 @@ class HomeAnnotationTest {
         Service without = service("web", Map.of(POOL, "green"));
         store.put(without.key(), without);
         assertEquals(Optional.empty(), without.homeAnnotation());
+    }
+
+    /** The Service's resourceVersion is 77. */
+    @ParameterizedTest
+    @CsvSource({
+        "a@40,, a@40", ", b@50, b@50", "a@40, b@30, a@40", "a@40, b@40, a@40", "a@40, b@50, b@50", "a@40, b@900, a@40",
+        "a@40, b, b@77", "a@40, '', a@40", "a@40, Node One!, a@40", "a@900,, a@77", "damaged, b@30, b@30", ",,"
+    })
+    void bothComponentsReadTheSameEffectiveHome(
+            @Nullable String condition, @Nullable String annotation, @Nullable String expected) {
+        List<Consumer<Service>> trims = List.of(_ -> {}, Service::keepForAssigning, Service::keepForAnnouncing);
+        for (Consumer<Service> trim : trims) {
+            Service service = service("web", annotation == null ? Map.of() : Map.of(HOME, annotation));
+            if (condition != null) {
+                service.setStatus(new ServiceStatus(
+                        LoadBalancerStatus.EMPTY,
+                        List.of(new Condition(ServiceStatus.HOME, "True", "Selected", condition, "", 0))));
+            }
+            trim.accept(service);
+            assertEquals(Optional.ofNullable(expected), service.home().map(HomeNode::text));
+        }
     }
 
     private Service kept(String name, String home) {

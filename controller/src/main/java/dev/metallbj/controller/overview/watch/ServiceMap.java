@@ -1,6 +1,5 @@
 package dev.metallbj.controller.overview.watch;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.overview.seen.SeenService;
 import dev.metallbj.controller.service.ServiceAnnotations;
@@ -114,7 +113,7 @@ final class ServiceMap extends AbstractMap<ServiceKey, SeenService> {
                 service.labels(),
                 List.copyOf(addresses),
                 annotations.allocatedFrom().orElse(""),
-                service.homeAnnotation().flatMap(text -> HomeNode.parse(text, service.revision())),
+                service.home(),
                 service.getSpec().externalTrafficPolicy().equals("Local"),
                 !annotations.allowSharedIp().isEmpty(),
                 lack.map(Condition::message).orElse(""),

@@ -1,9 +1,11 @@
 package dev.metallbj.runtime.kubernetes.model;
 
 import dev.metallbj.config.HomeNode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what the deserialiser leaves (nulls, roomy lists and maps) into null-free, immutable, small values. */
@@ -54,16 +56,32 @@ final class Compact {
                 .toList();
     }
 
-    /** Ours alone, without times. */
+    /** Keeps our conditions, without their times, and without the message of a successful assignment. */
     static List<Condition> serviceConditions(@Nullable List<Condition> values) {
+        List<Condition> ours = new ArrayList<>(3);
         for (Condition one : list(values)) {
-            if (one.type().equals(ServiceStatus.ASSIGNED)) {
-                return one.reason().equals("Assigned") && one.status().equals("True")
-                        ? ASSIGNED
-                        : List.of(new Condition(one.type(), one.status(), one.reason(), shared(one.message()), "", 0));
+            switch (one.type()) {
+                case ServiceStatus.ASSIGNED ->
+                    ours.add(
+                            one.reason().equals("Assigned") && one.status().equals("True")
+                                    ? ASSIGNED.getFirst()
+                                    : new Condition(
+                                            one.type(), one.status(), one.reason(), shared(one.message()), "", 0));
+                case ServiceStatus.HOME, ServiceStatus.ADDRESS_HISTORY ->
+                    ours.add(new Condition(one.type(), one.status(), one.reason(), one.message(), "", 0));
+                default -> {
+                    // It belongs to another controller.
+                }
             }
         }
-        return List.of();
+        return ours.equals(ASSIGNED) ? ASSIGNED : List.copyOf(ours);
+    }
+
+    /** Returns a list of this condition. All fully assigned Services share one list. */
+    static List<Condition> assignedCondition(Optional<Condition> condition) {
+        return condition
+                .map(one -> one.equals(ASSIGNED.getFirst()) ? ASSIGNED : List.of(one))
+                .orElse(List.of());
     }
 
     /** As {@link #list}, for values that thousands of objects have in common. */

@@ -49,8 +49,16 @@ public final class Service extends BriefObject implements Namespaced {
     private List<LoadBalancerIngress> ingress = List.of();
     private List<Condition> conditions = List.of();
 
-    /** Only after {@link #keepForAnnouncing} or {@link #keepForAssigning}; otherwise it stands in the annotations. */
-    private @Nullable HomeNode home;
+    /** From the condition. After {@link #keepForAnnouncing}, the effective home node. */
+    private @Nullable HomeNode storedHome;
+
+    /** From the annotation, once {@link #keepForAssigning} has taken it out of the map. */
+    private @Nullable HomeNode annotatedHome;
+
+    // Nearly every history lists only the current IPs. A flag then replaces the string.
+    private @Nullable String storedHistory;
+    private boolean storedHistoryIsIngress;
+    private boolean annotatedHistoryIsIngress;
 
     @Override
     public String name() {
@@ -86,14 +94,50 @@ public final class Service extends BriefObject implements Namespaced {
         return labels;
     }
 
-    /** Those annotations whose prefix is one of ours, the old one included; without an {@link #ADDRESS_HISTORY} that says no more than the status. */
+    /**
+     * Returns the annotations with a MetalLB prefix. Two of them can be missing here: use {@link #homeAnnotation} and
+     * {@link #historyAnnotation}.
+     */
     public Map<String, String> annotations() {
         return annotations;
     }
 
-    /** Where a speaker finds the home that the annotation names, after {@link #keepForAnnouncing}. */
+    /**
+     * Returns the effective home node (behaviour 5.9). This is the {@value ServiceStatus#HOME} condition, unless the
+     * annotation holds a bare node name, which is a user's request, or a newer revision, which an older controller
+     * wrote. Without the condition, the annotation applies.
+     */
     public Optional<HomeNode> home() {
-        return Optional.ofNullable(home);
+        String text = annotations.getOrDefault(HomeNode.ANNOTATION, "");
+        HomeNode annotated = annotatedHome != null || text.isEmpty() ? annotatedHome : Compact.home(text, revision());
+        if (storedHome == null) {
+            return Optional.ofNullable(annotated);
+        }
+        boolean isFromOtherCluster = revision() != 0 && storedHome.revision() > revision();
+        HomeNode stored = isFromOtherCluster ? new HomeNode(storedHome.name(), revision()) : storedHome;
+        if (annotated == null) {
+            return Optional.of(stored);
+        }
+        boolean isRequest = annotatedHome == null && !text.contains("@");
+        boolean isValid = annotatedHome != null || annotated.text().equals(text);
+        return Optional.of(isRequest || isValid && annotated.revision() > stored.revision() ? annotated : stored);
+    }
+
+    /** Returns the message of the {@value ServiceStatus#HOME} condition. Not valid after {@link #keepForAnnouncing}. */
+    public Optional<String> homeCondition() {
+        return Optional.ofNullable(storedHome).map(HomeNode::text);
+    }
+
+    /** Returns the message of the {@value ServiceStatus#ADDRESS_HISTORY} condition. */
+    public Optional<String> historyCondition() {
+        return storedHistoryIsIngress ? Optional.of(addresses()) : Optional.ofNullable(storedHistory);
+    }
+
+    /** Returns the value of the {@value #ADDRESS_HISTORY} annotation. */
+    public Optional<String> historyAnnotation() {
+        return annotatedHistoryIsIngress
+                ? Optional.of(addresses())
+                : Optional.ofNullable(annotations.get(ADDRESS_HISTORY));
     }
 
     @Override
@@ -132,6 +176,8 @@ public final class Service extends BriefObject implements Namespaced {
         generation = (int) Math.min(Integer.MAX_VALUE, Objects.requireNonNullElse(metadata.getGeneration(), 0L));
         labels = Compact.map(metadata.getLabels());
         annotations = Compact.annotations(metadata.getAnnotations());
+        annotatedHome = null;
+        annotatedHistoryIsIngress = false;
         dropUnreadLabels();
         dropToldHistory();
     }
@@ -147,6 +193,7 @@ public final class Service extends BriefObject implements Namespaced {
         String history = annotations.get(ADDRESS_HISTORY);
         if (history != null && !ingress.isEmpty() && history.equals(addresses())) {
             annotations = Compact.without(ADDRESS_HISTORY, annotations);
+            annotatedHistoryIsIngress = true;
         }
     }
 
@@ -195,7 +242,8 @@ public final class Service extends BriefObject implements Namespaced {
      * rest but for their home, which is kept as a value of its own.
      */
     public void keepForAnnouncing() {
-        home = Compact.home(annotations.getOrDefault(HomeNode.ANNOTATION, ""), revision());
+        storedHome = home().orElse(null);
+        storedHistory = null;
         annotations = Compact.only("/allow-shared-ip", annotations);
         spec = Compact.shared(new ServiceSpec(
                 spec.type(),
@@ -210,14 +258,21 @@ public final class Service extends BriefObject implements Namespaced {
                 Map.of()));
     }
 
-    /** Made anew by each call: only what is in it is kept. */
+    /** Returns a new object with the IPs and the {@value ServiceStatus#ASSIGNED} condition. */
     public ServiceStatus getStatus() {
         return new ServiceStatus(new LoadBalancerStatus(ingress), conditions);
     }
 
     public void setStatus(ServiceStatus status) {
         ingress = status.loadBalancer().ingress();
-        conditions = status.conditions();
+        conditions = Compact.assignedCondition(status.assigned());
+        storedHome = status.message(ServiceStatus.HOME)
+                .filter(message -> message.contains("@"))
+                .map(message -> Compact.home(message, 0))
+                .orElse(null);
+        String history = status.message(ServiceStatus.ADDRESS_HISTORY).orElse(null);
+        storedHistoryIsIngress = history != null && history.equals(addresses());
+        storedHistory = storedHistoryIsIngress ? null : history;
         dropToldHistory();
     }
 
@@ -229,14 +284,15 @@ public final class Service extends BriefObject implements Namespaced {
         String text = annotations.getOrDefault(HomeNode.ANNOTATION, "");
         HomeNode read = Compact.home(text, revision());
         if (read != null && read.text().equals(text)) {
-            home = read;
+            annotatedHome = read.equals(storedHome) ? storedHome : read;
             annotations = Compact.without(HomeNode.ANNOTATION, annotations);
         }
     }
 
     /** The value of the annotation {@link HomeNode#ANNOTATION}, wherever it is kept; empty when there is none. Not after {@link #keepForAnnouncing}. */
     public Optional<String> homeAnnotation() {
-        return Optional.ofNullable(annotations.get(HomeNode.ANNOTATION)).or(() -> home().map(HomeNode::text));
+        return Optional.ofNullable(annotations.get(HomeNode.ANNOTATION))
+                .or(() -> Optional.ofNullable(annotatedHome).map(HomeNode::text));
     }
 
     @Override
@@ -250,7 +306,8 @@ public final class Service extends BriefObject implements Namespaced {
             spec = same(spec, service.spec);
             ingress = same(ingress, service.ingress);
             conditions = same(conditions, service.conditions);
-            home = Objects.equals(home, service.home) ? service.home : home;
+            storedHome = Objects.equals(storedHome, service.storedHome) ? service.storedHome : storedHome;
+            annotatedHome = Objects.equals(annotatedHome, storedHome) ? storedHome : annotatedHome;
         }
     }
 }

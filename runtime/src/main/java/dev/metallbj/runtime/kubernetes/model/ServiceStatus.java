@@ -8,14 +8,20 @@ import java.util.Optional;
  * What has been done for a Service.
  *
  * @param loadBalancer its addresses
- * @param conditions only {@value #ASSIGNED}, without its times; and without the words of a success, which nobody compares. Those of other
- *     controllers are not kept here and not lost either, because what is written is a patch
+ * @param conditions our conditions, without their times and without the message of a successful assignment. Conditions of
+ *     other controllers are dropped here; they stay in the cluster because every write is a patch
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ServiceStatus(LoadBalancerStatus loadBalancer, List<Condition> conditions) {
 
     /** The type of our condition: whether the Service has its addresses, and if not, why. */
     public static final String ASSIGNED = "metallb.io/Assigned";
+
+    /** The type of the condition whose message is the home node, as {@code NODE@REVISION}. */
+    public static final String HOME = "metallb.io/Home";
+
+    /** The type of the condition whose message lists the current and previous IPs, newest first. */
+    public static final String ADDRESS_HISTORY = "metallb.io/AddressHistory";
 
     /** Nothing done. */
     public static final ServiceStatus EMPTY = new ServiceStatus(LoadBalancerStatus.EMPTY, List.of());
@@ -26,8 +32,21 @@ public record ServiceStatus(LoadBalancerStatus loadBalancer, List<Condition> con
         conditions = Compact.serviceConditions(conditions);
     }
 
-    /** Our condition, if it is there. */
+    /** Returns the {@value #ASSIGNED} condition. */
     public Optional<Condition> assigned() {
-        return conditions.isEmpty() ? Optional.empty() : Optional.of(conditions.getFirst());
+        return condition(ASSIGNED);
+    }
+
+    Optional<String> message(String type) {
+        return condition(type).map(Condition::message);
+    }
+
+    private Optional<Condition> condition(String type) {
+        for (Condition condition : conditions) {
+            if (condition.type().equals(type)) {
+                return Optional.of(condition);
+            }
+        }
+        return Optional.empty();
     }
 }
