@@ -77,6 +77,11 @@ rules:
 - apiGroups: [frrk8s.metallb.io]
   resources: [bgpsessionstates]
   verbs: [list, watch]
+{{- else }}
+# Used to confirm which node announces an IP before its home node moves.
+- apiGroups: [metallb.io]
+  resources: [servicel2statuses]
+  verbs: [list]
 {{- end }}
 {{- if include "metallb.webhooks" . }}
 - apiGroups: [metallb.io]

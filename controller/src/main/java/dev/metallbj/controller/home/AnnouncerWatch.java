@@ -43,6 +43,8 @@ final class AnnouncerWatch implements AutoCloseable {
     private final ObjectCache<dev.metallbj.crd.L2Advertisement> advertisements;
     private final Consumer<String> ready;
     private final Map<String, NodeFacts> nodes = new ConcurrentHashMap<>();
+    private final Set<String> notReady = ConcurrentHashMap.newKeySet();
+
     /** Of the ready Pods, by the Pods' keys. */
     private final Map<String, String> speaking = new ConcurrentHashMap<>();
 
@@ -80,8 +82,15 @@ final class AnnouncerWatch implements AutoCloseable {
     void nodeChanged(Change<Node> change) {
         if (change.kind() == Change.Kind.DELETED) {
             nodes.remove(change.key());
+            notReady.remove(change.key());
             changed.set(true);
             return;
+        }
+        if (change.object().getStatus().conditions().stream()
+                .anyMatch(one -> one.type().equals("Ready") && !one.status().equals("True"))) {
+            notReady.add(change.key());
+        } else {
+            notReady.remove(change.key());
         }
         NodeFacts now = facts(change);
         if (!now.equals(nodes.put(change.key(), now))) { // a heartbeat changes nothing
@@ -104,6 +113,11 @@ final class AnnouncerWatch implements AutoCloseable {
     /** Whether its speaker is ready, as far as anybody knows: without any ready Pod those of the speakers may have other labels. Any thread. */
     boolean maySpeak(String node) {
         return speaking.isEmpty() || speaking.containsValue(node);
+    }
+
+    /** Returns whether the Node's Ready condition is False or Unknown. Any thread. */
+    boolean isNotReady(String node) {
+        return notReady.contains(node);
     }
 
     /** Of every node that is known. Any thread. */

@@ -21,6 +21,7 @@ public final class SpeakerWatch implements AutoCloseable {
 
     private final AnnouncerWatch announcers;
     private final AwayReports reports;
+    private final L2StatusReader statuses;
     private volatile Consumer<String> listener = _ -> {};
 
     /**
@@ -31,6 +32,7 @@ public final class SpeakerWatch implements AutoCloseable {
      */
     public SpeakerWatch(KubernetesClient client, String namespace) {
         this.announcers = new AnnouncerWatch(client, namespace, node -> listener.accept(node));
+        this.statuses = new L2StatusReader(client, namespace);
         this.reports =
                 new AwayReports(client, namespace, object -> node(object).ifPresent(node -> listener.accept(node)));
     }
@@ -76,6 +78,16 @@ public final class SpeakerWatch implements AutoCloseable {
     /** The Services that the speaker of this node announces for some time already and that are not at home there. What one that is gone has said last does not count. Any thread. */
     public Set<ServiceKey> awayFromHome(String node) {
         return announcers.maySpeak(node) ? reports.of(Component.speaker(node).name()) : Set.of();
+    }
+
+    /** Returns whether the node is Ready and has a ready speaker, as far as is known. Any thread. */
+    public boolean isLive(String node) {
+        return announcers.maySpeak(node) && !announcers.isNotReady(node);
+    }
+
+    /** Returns the reader of the speakers' ServiceL2Status objects. */
+    public L2StatusReader statuses() {
+        return statuses;
     }
 
     /** Whose state it is. One that is as long as a name may be can have been cut, and tells only those who know the nodes. */

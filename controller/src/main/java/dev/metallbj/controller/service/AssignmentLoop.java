@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.PoolChange;
@@ -169,6 +170,11 @@ final class AssignmentLoop implements StatusWrites.Owner {
             homes.correct(service, announcer);
             changed(service);
         }
+    }
+
+    /** Returns the name of the Service's effective home node. */
+    Optional<String> homeNode(ServiceKey service) {
+        return services.latest(service).flatMap(Service::home).map(HomeNode::name);
     }
 
     /** Services whose users want another home: from now on they are given one, because speakers have had the time to say where each is now. */

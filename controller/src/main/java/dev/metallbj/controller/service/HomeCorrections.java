@@ -2,83 +2,170 @@ package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.SpeakerWatch;
+import dev.metallbj.controller.home.choice.HomeMoveTracker;
+import dev.metallbj.runtime.kubernetes.Causes;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Makes the nodes that announce Services away from home their home, a few at a time: each is a write that every speaker and every node's proxy is told of.
- * One term of leadership; on the reconciler's thread. Costs nothing while speakers have nothing to say.
+ * Moves home nodes to the nodes that announce the IPs. It observes the Services that speakers report, lets
+ * {@link HomeMoveTracker} decide, and limits the rate of the writes, because every speaker and kube-proxy receives each
+ * of them. It makes no requests while there are no reports.
+ *
+ * <p>One instance per leadership term, used on the reconciler thread.
  */
 final class HomeCorrections {
-    /** Services at a time, {@link #PAUSE} apart: 50 in a second. */
-    static final int AT_ONCE = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(HomeCorrections.class);
 
-    static final Duration PAUSE = Duration.ofMillis(200);
+    /** With {@link #BATCH_INTERVAL}, 50 writes per second. */
+    private static final int BATCH_SIZE = 10;
+
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(200);
+
+    /** As many Services as can be written in one confirmation period. */
+    private static final int MAX_OBSERVED = 500;
 
     private final ReconcilerThread thread;
+    private final Executor requests;
     private final SpeakerWatch speakers;
     private final AssignmentLoop loop;
-    // With the node that announces it; empty = its user asks for another home.
-    private final Map<ServiceKey, Optional<String>> due = new LinkedHashMap<>();
-    private boolean listening;
-    private boolean working;
+    private final HomeMoveTracker tracker = new HomeMoveTracker();
+
+    /** The nodes that report each Service. The first {@link #MAX_OBSERVED} Services are observed. */
+    private final LinkedHashMap<ServiceKey, Set<String>> reporters = new LinkedHashMap<>();
+
+    /** The confirmed announcer of each Service; empty if a user asked the controller to choose a node. */
+    private final LinkedHashMap<ServiceKey, Optional<String>> due = new LinkedHashMap<>();
+
+    private boolean delayElapsed;
+    private boolean observing;
+    private boolean writing;
     private boolean ended;
 
-    /** Ignores the speakers until {@code delay} has passed. */
-    HomeCorrections(ReconcilerThread thread, SpeakerWatch speakers, AssignmentLoop loop, Duration delay) {
+    /**
+     * Starts to observe at once, but moves no home node until {@code delay} has passed.
+     *
+     * @param requests runs the blocking API requests
+     */
+    HomeCorrections(
+            ReconcilerThread thread, Executor requests, SpeakerWatch speakers, AssignmentLoop loop, Duration delay) {
         this.thread = thread;
+        this.requests = requests;
         this.speakers = speakers;
         this.loop = loop;
-        thread.after(delay, this::listen);
+        thread.execute(() -> speakers.nodesWithGuests().forEach(this::reportChanged));
+        thread.after(delay, this::startWriting);
     }
 
-    private void listen() {
+    private void startWriting() {
+        if (!ended) {
+            delayElapsed = true;
+            loop.askedForAnotherHome().forEach(service -> due.putIfAbsent(service, Optional.empty()));
+            write();
+        }
+    }
+
+    /** Reads the report of this node's speaker again. */
+    void reportChanged(String node) {
         if (ended) {
             return;
         }
-        listening = true;
-        loop.askedForAnotherHome().forEach(service -> due.put(service, Optional.empty()));
-        speakers.nodesWithGuests().forEach(this::heard);
-        work();
-    }
-
-    /** The speaker of this node says something else now. */
-    void heard(String node) {
-        if (listening && !ended) {
-            Set<ServiceKey> guests = speakers.awayFromHome(node);
-            Optional<String> announcer = Optional.of(node);
-            due.entrySet().removeIf(one -> one.getValue().equals(announcer) && !guests.contains(one.getKey()));
-            guests.forEach(service -> due.put(service, announcer));
-            work();
+        Set<ServiceKey> reported = speakers.awayFromHome(node);
+        reporters.forEach((service, nodes) -> {
+            if (!reported.contains(service) && nodes.remove(node)) {
+                restart(service);
+            }
+        });
+        reporters.values().removeIf(Set::isEmpty);
+        reported.forEach(service ->
+                reporters.computeIfAbsent(service, _ -> new HashSet<>(2)).add(node));
+        if (!observing) {
+            observe();
         }
     }
 
-    /** The term is over. */
+    /** Stops at the end of the term. */
     void end() {
         ended = true;
+        reporters.clear();
         due.clear();
     }
 
-    private void work() {
-        if (working || due.isEmpty()) {
+    private void restart(ServiceKey service) {
+        tracker.forget(service);
+        cancelMove(service);
+    }
+
+    private void cancelMove(ServiceKey service) {
+        due.computeIfPresent(service, (_, announcer) -> announcer.isPresent() ? null : announcer);
+    }
+
+    private void observe() {
+        observing = !reporters.isEmpty();
+        if (!observing) {
             return;
         }
-        working = true;
-        Iterator<Map.Entry<ServiceKey, Optional<String>>> next = due.entrySet().iterator();
-        Map<ServiceKey, Optional<String>> now = new LinkedHashMap<>();
-        while (now.size() < AT_ONCE && next.hasNext()) {
-            Map.Entry<ServiceKey, Optional<String>> one = next.next();
-            now.put(one.getKey(), one.getValue());
-            next.remove();
+        List<ServiceKey> services =
+                reporters.keySet().stream().limit(MAX_OBSERVED).toList();
+        requests.execute(() -> {
+            try {
+                Optional<Map<ServiceKey, Set<String>>> announcers =
+                        speakers.statuses().announcers(services);
+                thread.execute(() -> observed(services, announcers));
+            } catch (RuntimeException e) {
+                LOG.atDebug().addKeyValue("cause", Causes.line(e)).log("cannot list ServiceL2Status objects");
+                thread.execute(() -> services.forEach(this::restart));
+            }
+            thread.after(HomeMoveTracker.OBSERVATION_INTERVAL, this::observe);
+        });
+    }
+
+    /** @param announcers empty if the statuses cannot be read; the reports then take their place */
+    private void observed(List<ServiceKey> services, Optional<Map<ServiceKey, Set<String>>> announcers) {
+        long now = System.nanoTime();
+        for (ServiceKey service : services) {
+            Set<String> nodes = reporters.get(service);
+            if (nodes == null) {
+                continue;
+            }
+            var seen = new HomeMoveTracker.Observation(
+                    loop.homeNode(service),
+                    nodes,
+                    announcers.map(all -> all.getOrDefault(service, Set.of())).orElse(nodes));
+            Optional<String> confirmed = tracker.observe(service, seen, speakers::isLive, now);
+            if (confirmed.isPresent()) {
+                due.put(service, confirmed);
+                continue;
+            }
+            cancelMove(service);
+            if (!tracker.isTracking(service)) {
+                reporters.putLast(service, nodes); // A disputed Service must not keep others from being observed.
+            }
         }
-        now.forEach(loop::correctHome);
-        thread.after(PAUSE, () -> {
-            working = false;
-            work();
+        write();
+    }
+
+    private void write() {
+        if (writing || !delayElapsed || due.isEmpty()) {
+            return;
+        }
+        writing = true;
+        for (int i = 0; i < BATCH_SIZE && !due.isEmpty(); i++) {
+            Map.Entry<ServiceKey, Optional<String>> next = due.pollFirstEntry();
+            tracker.forget(next.getKey());
+            loop.correctHome(next.getKey(), next.getValue());
+        }
+        thread.after(BATCH_INTERVAL, () -> {
+            writing = false;
+            write();
         });
     }
 }

@@ -129,7 +129,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.missingPools = new MissingPools(oldConfiguration::found, oldConfiguration::look, thread);
         this.events = events;
         this.clientMetrics = clientMetrics;
-        this.requests = WorkThreads.onDemand("status-write", StatusWrites.IN_FLIGHT);
+        this.requests = WorkThreads.onDemand("status-write", StatusWrites.IN_FLIGHT + 1);
         this.watched = new WatchedServices(this::deleted, this::changedWhileDeleted);
         this.gap = new WatchGap(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
             watched.startAgain();
@@ -275,7 +275,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         }
         listener.begun(term);
         decideOnAll();
-        corrections = Optional.of(new HomeCorrections(thread, speakers, begun, homeCorrectionDelay));
+        corrections = Optional.of(new HomeCorrections(thread, requests, speakers, begun, homeCorrectionDelay));
         deciding = true;
     }
 
@@ -309,7 +309,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     /** The speaker of this node says something else about what it announces away from home. Any thread; returns at once. */
     public void speakerSays(String node) {
-        thread.execute(() -> corrections.ifPresent(current -> current.heard(node)));
+        thread.execute(() -> corrections.ifPresent(current -> current.reportChanged(node)));
     }
 
     /** Is to be told when all Services are listed anew. */
@@ -341,6 +341,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         long end = System.nanoTime() + limit.toNanos();
         thread.execute(() -> {
             loop.ifPresent(AssignmentLoop::end);
+            corrections.ifPresent(HomeCorrections::end);
             requests.shutdown();
         });
         boolean done = requests.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -5,6 +5,7 @@ import static dev.metallbj.lab.controller.ControllerCluster.annotated;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static dev.metallbj.lab.controller.ControllerCluster.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.apiserver.Binaries;
@@ -185,21 +186,53 @@ class HomesIT {
                 .filter(name -> !node(name, "").equals("b"))
                 .findFirst()
                 .orElseThrow();
-        say("b", List.of(names.get(0), names.get(1), names.get(2), other));
+        List<String> moved = List.of(names.get(0), names.get(1), names.get(2), other);
+        moved.forEach(name -> announce("b", name));
+
+        // An isolated node left a report and a status behind, but the home node still announces the Service.
+        String healthy = names.subList(3, 6).stream()
+                .filter(name -> !name.equals(other))
+                .findFirst()
+                .orElseThrow();
+        announce(node(healthy, ""), healthy);
+        announce("cordoned", healthy);
+        // The home node died and left its status behind. A speaker that is gone left a report behind.
+        announce("silent", "late");
+        announce("cordoned", "late");
+        say("silent", List.of("late"));
+        say("cordoned", List.of(healthy, "late"));
+        say("b", moved);
+
         cluster.runController();
-        assertTrue(!Await.until(Duration.ofSeconds(5), () -> node(other, "").equals("b")), "not heard yet");
+        assertTrue(!Await.until(Duration.ofSeconds(5), () -> node(other, "").equals("b")), "not confirmed yet");
         assertEquals("", home(names.getFirst()));
         assertTrue(
                 Await.until(HEARD, () -> node(other, "").equals("b")),
                 () -> share(names).toString());
         await("homes for all", () -> !share(names).containsKey(""));
+        await("the dead node's status is ignored", () -> node("late", "").equals("cordoned"));
+        assertFalse(
+                Await.until(Duration.ofSeconds(3), () -> !home(healthy).equals(before.get(healthy))),
+                "a stale report moves nothing");
+    }
 
-        say("c", List.of("late"));
-        await("heard at once", () -> node("late", "").equals("c"));
-        say("silent", List.of("late"));
-        assertTrue(
-                !Await.until(Duration.ofSeconds(2), () -> node("late", "").equals("silent")),
-                "what a speaker has said that is gone does not count");
+    /** Writes the ServiceL2Status that the speaker of this node would write. */
+    private void announce(String node, String service) {
+        String name = "l2-" + node + "-" + shop + "-" + service;
+        cluster.server().manifests().applyText("""
+                apiVersion: metallb.io/v1beta1
+                kind: ServiceL2Status
+                metadata:
+                  name: %s
+                  labels: {metallb.io/node: %s, metallb.io/service-name: %s, metallb.io/service-namespace: %s}
+                """.formatted(name, node, service, shop), SYSTEM, Map.of());
+        cluster.client()
+                .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
+                .inNamespace(SYSTEM)
+                .withName(name)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"status": {"node": "%s", "serviceName": "%s", "serviceNamespace": "%s"}}""".formatted(node, service, shop));
     }
 
     private static void node(String name) {
