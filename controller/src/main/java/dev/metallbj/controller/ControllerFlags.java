@@ -125,7 +125,7 @@ final class ControllerFlags {
                     + print(LEASE_RETRY_PERIOD, retry)
                     + " are inconsistent: duration > deadline > period > 0 must hold with gaps of at least"
                     + " 100ms, and the duration must not exceed "
-                    + print(LEASE_DURATION, LeaseSettings.LONGEST)
+                    + print(LEASE_DURATION, LeaseSettings.MAX_DURATION)
                     + "; for example, use 15s, 10s and 2s");
         }
         return new LeaseSettings(duration, deadline, retry);

@@ -32,7 +32,7 @@ public final class AuthorityCheck {
      */
     public Optional<String> problem(Instant now) {
         WebhookConfiguration configuration = client.resources(WebhookConfiguration.class)
-                .withName(CaBundles.CONFIGURATION)
+                .withName(ValidatingWebhookCaInjector.CONFIGURATION)
                 .get();
         List<WebhookConfiguration.Webhook> ours = configuration == null
                 ? List.of()
@@ -49,18 +49,18 @@ public final class AuthorityCheck {
                     .filter(webhook -> !wanted.isIn(webhook.caBundle()))
                     .findFirst()
                     .map(webhook -> "ValidatingWebhookConfiguration "
-                            + CaBundles.CONFIGURATION
+                            + ValidatingWebhookCaInjector.CONFIGURATION
                             + ": webhooks[name="
                             + webhook.name()
                             + "].clientConfig.caBundle does not contain the CA certificate from the Secret "
                             + secret);
-        } catch (GeneralSecurityException unusable) {
+        } catch (GeneralSecurityException e) {
             return Optional.of("Secret "
                     + secret
                     + ": "
-                    + unusable.getMessage()
+                    + e.getMessage()
                     + ", but ValidatingWebhookConfiguration "
-                    + CaBundles.CONFIGURATION
+                    + ValidatingWebhookCaInjector.CONFIGURATION
                     + " directs the API server to "
                     + host);
         }

@@ -29,7 +29,7 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
     static final String ORGANIZATION = "metallb";
 
     /** What whoever breaks the Secret again and again can make of the bundle. */
-    private static final int KEPT = 6;
+    private static final int MAX_RETAINED_CAS = 6;
 
     CaBundle {
         required = List.copyOf(required);
@@ -47,9 +47,9 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
         List<X509Certificate> wanted = new ArrayList<>(required);
         found.orElse(List.of()).stream()
                 .distinct()
-                .filter(one -> !required.contains(one) && !rejected.contains(one) && isKept(one, now))
+                .filter(one -> !required.contains(one) && !rejected.contains(one) && isRetained(one, now))
                 .sorted(Comparator.comparing(X509Certificate::getNotAfter).reversed())
-                .limit(KEPT)
+                .limit(MAX_RETAINED_CAS)
                 .forEach(wanted::add);
         if (found.isPresent() && new HashSet<>(found.get()).equals(new HashSet<>(wanted))) {
             return Optional.empty();
@@ -68,12 +68,12 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
         try {
             String pem = new String(Base64.getDecoder().decode(bundle), UTF_8);
             return Optional.of(TlsIdentity.certificates(new PemText("caBundle", pem)));
-        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static boolean isKept(X509Certificate certificate, Instant now) {
+    private static boolean isRetained(X509Certificate certificate, Instant now) {
         return certificate.getBasicConstraints() >= 0
                 && !now.isAfter(WebhookKeys.end(certificate))
                 && isOurs(certificate.getSubjectX500Principal());

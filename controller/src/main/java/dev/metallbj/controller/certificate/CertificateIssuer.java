@@ -17,10 +17,10 @@ import javax.security.auth.x500.X500Principal;
 final class CertificateIssuer {
 
     /** The clocks of the API servers may be behind ours. */
-    private static final Duration BACKDATED = Duration.ofHours(1);
+    private static final Duration CLOCK_SKEW_ALLOWANCE = Duration.ofHours(1);
 
     /** Organization as in MetalLB's own, by which {@link CaBundle} knows one of ours. */
-    private static final X500Principal AUTHORITY =
+    private static final X500Principal CA_SUBJECT =
             new X500Principal("O=" + CaBundle.ORGANIZATION + ",CN=metallb-webhook-ca");
 
     private final ServiceHost host;
@@ -49,7 +49,7 @@ final class CertificateIssuer {
                 // A host name may be too long for this field, which nobody reads.
                 new X500Principal("CN=" + host.service()),
                 pair.getPublic(),
-                now.minus(BACKDATED),
+                now.minus(CLOCK_SKEW_ALLOWANCE),
                 end.isBefore(last) ? end : last,
                 extensions);
         X509Certificate certificate =
@@ -63,8 +63,12 @@ final class CertificateIssuer {
         extensions.addAll(
                 CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(pair.getPublic())));
         Content content = new Content(
-                AUTHORITY, pair.getPublic(), now.minus(BACKDATED), now.plus(lifetimes.authority()), extensions);
-        X509Certificate certificate = CertificateWriter.write(content, AUTHORITY, pair.getPrivate());
+                CA_SUBJECT,
+                pair.getPublic(),
+                now.minus(CLOCK_SKEW_ALLOWANCE),
+                now.plus(lifetimes.authority()),
+                extensions);
+        X509Certificate certificate = CertificateWriter.write(content, CA_SUBJECT, pair.getPrivate());
         return new TlsIdentity(List.of(certificate), pair.getPrivate());
     }
 }

@@ -44,11 +44,11 @@ public final class CertificateRotation implements AutoCloseable {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
     /** Somebody who overwrites what is written here is not answered faster than this. */
-    private static final Duration GAP = Duration.ofMillis(100);
+    private static final Duration MIN_RECONCILE_INTERVAL = Duration.ofMillis(100);
 
     private final KeySecret secret;
-    private final CaBundles bundles;
-    private final ConverterBundle converter;
+    private final ValidatingWebhookCaInjector validatingInjector;
+    private final ConversionWebhookCaInjector conversionInjector;
     private final ServiceHost host;
     private final Lifetimes lifetimes;
     private final Clock clock;
@@ -83,7 +83,7 @@ public final class CertificateRotation implements AutoCloseable {
             Clock clock,
             Health.Condition ready) {
         this.secret = new KeySecret(client, host.namespace(), secretName);
-        this.bundles = new CaBundles(client, host);
+        this.validatingInjector = new ValidatingWebhookCaInjector(client, host);
         this.host = host;
         this.lifetimes = lifetimes;
         this.clock = clock;
@@ -91,8 +91,9 @@ public final class CertificateRotation implements AutoCloseable {
         this.watches = new Informers(client);
         watches.add(Selection.one(host.namespace(), secretName, Secret.class), change -> changes.release());
         watches.add(
-                Selection.one("", CaBundles.CONFIGURATION, WebhookConfiguration.class), change -> changes.release());
-        this.converter = new ConverterBundle(client, host, changes::release);
+                Selection.one("", ValidatingWebhookCaInjector.CONFIGURATION, WebhookConfiguration.class),
+                change -> changes.release());
+        this.conversionInjector = new ConversionWebhookCaInjector(client, host, changes::release);
         this.thread = Thread.ofPlatform().daemon().name("webhook-certificates").unstarted(this::run);
     }
 
@@ -118,7 +119,7 @@ public final class CertificateRotation implements AutoCloseable {
         closed = true;
         thread.interrupt();
         watches.close();
-        converter.close();
+        conversionInjector.close();
     }
 
     private void run() {
@@ -126,60 +127,61 @@ public final class CertificateRotation implements AutoCloseable {
         try {
             while (!closed) {
                 changes.drainPermits();
-                failures = turn() ? 0 : failures + 1;
+                failures = reconcileOnce() ? 0 : failures + 1;
                 if (failures == 0) {
-                    Thread.sleep(GAP);
-                    var _ = changes.tryAcquire(untilNextLook().toMillis(), TimeUnit.MILLISECONDS);
+                    Thread.sleep(MIN_RECONCILE_INTERVAL);
+                    var _ = changes.tryAcquire(untilNextCheck().toMillis(), TimeUnit.MILLISECONDS);
                 } else {
                     Duration pause =
                             BACKOFF.delay(failures, ThreadLocalRandom.current().nextDouble());
                     var _ = changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
-                    Thread.sleep(GAP);
+                    Thread.sleep(MIN_RECONCILE_INTERVAL);
                 }
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             LOG.atDebug().log("certificates are no longer kept");
         }
     }
 
     /** @return whether all is as it should be; otherwise it has to be tried again */
-    private boolean turn() throws InterruptedException {
+    private boolean reconcileOnce() throws InterruptedException {
         String problem;
         try {
-            use(carryOut(secret.read()));
+            use(rotate(secret.read()));
             isReady = true;
             lastProblem = "";
             ready.holds();
             return true;
-        } catch (CaBundles.NotRegistered unknown) {
+        } catch (ValidatingWebhookCaInjector.WebhookNotRegisteredException e) {
             isReady = false;
-            problem = String.valueOf(unknown.getMessage());
-        } catch (KubernetesClientException failed) {
-            if (failed.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+            problem = String.valueOf(e.getMessage());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 LOG.atDebug().log("another replica was faster, or somebody has changed the object");
                 return false;
             }
-            problem = Causes.line(failed);
-        } catch (GeneralSecurityException | IOException | RuntimeException failed) {
-            problem = failed.toString();
+            problem = Causes.line(e);
+        } catch (GeneralSecurityException | IOException | RuntimeException e) {
+            problem = e.toString();
         }
         if (!isReady) {
             ready.fails(problem);
         }
-        complain(problem);
+        warnOnce(problem);
         return false;
     }
 
     /** @return what the Secret holds now */
-    private WebhookKeys carryOut(KeySecret.Stored stored)
-            throws GeneralSecurityException, CaBundles.NotRegistered, InterruptedException {
+    private WebhookKeys rotate(KeySecret.Stored stored)
+            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
+                    InterruptedException {
         Instant now = clock.instant();
         return switch (RotationStep.decide(stored.data(), inUse, host, lifetimes, now)) {
             case RotationStep.Keep keep -> keep.keys();
             case RotationStep.Restore restore -> write(stored, restore.keys(), restore.problem());
             // Nothing is in force that could break, and of two replicas that start at once only the first one's
             // authority gets into the bundles.
-            case RotationStep.Begin begin -> write(stored, issuer().all(now), begin.problem());
+            case RotationStep.IssueAll begin -> write(stored, issuer().all(now), begin.problem());
             case RotationStep.RenewServing renew ->
                 write(
                         stored,
@@ -191,7 +193,8 @@ public final class CertificateRotation implements AutoCloseable {
 
     /** The new authority is trusted everywhere before anybody can find it in the Secret. */
     private WebhookKeys renewAll(KeySecret.Stored stored, WebhookKeys old, Instant now)
-            throws GeneralSecurityException, CaBundles.NotRegistered, InterruptedException {
+            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
+                    InterruptedException {
         WebhookKeys next = issuer().all(now);
         // Until it is in the Secret: other replicas may use that for longer than this one.
         rejected.add(next.authority().certificate());
@@ -221,7 +224,8 @@ public final class CertificateRotation implements AutoCloseable {
 
     /** Answers with these keys from now on, as soon as the API server trusts them. */
     private void use(WebhookKeys keys)
-            throws GeneralSecurityException, CaBundles.NotRegistered, IOException, InterruptedException {
+            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException, IOException,
+                    InterruptedException {
         rejected.remove(keys.authority().certificate());
         Optional<WebhookKeys> before = inUse;
         if (before.isEmpty()) {
@@ -241,24 +245,25 @@ public final class CertificateRotation implements AutoCloseable {
      * Has the API server trust these authorities. Where that takes a change, and calls are answered already, waits until every API server has seen
      * it.
      */
-    private void trust(List<WebhookKeys> keys) throws CaBundles.NotRegistered, InterruptedException {
+    private void trust(List<WebhookKeys> keys)
+            throws ValidatingWebhookCaInjector.WebhookNotRegisteredException, InterruptedException {
         List<X509Certificate> authorities = keys.stream()
                 .map(one -> one.authority().certificate())
                 .distinct()
                 .toList();
         CaBundle wanted = new CaBundle(authorities, rejected);
-        while (tell(wanted) && authorities.size() > 1) {
+        while (injectBundle(wanted) && authorities.size() > 1) {
             Thread.sleep(lifetimes.propagation());
         }
     }
 
     /** @return whether something had to be written */
-    private boolean tell(CaBundle wanted) throws CaBundles.NotRegistered {
-        boolean told = bundles.ensure(wanted, clock.instant());
-        return converter.ensure(wanted, clock.instant()) || told;
+    private boolean injectBundle(CaBundle wanted) throws ValidatingWebhookCaInjector.WebhookNotRegisteredException {
+        boolean written = validatingInjector.ensure(wanted, clock.instant());
+        return conversionInjector.ensure(wanted, clock.instant()) || written;
     }
 
-    private Duration untilNextLook() {
+    private Duration untilNextCheck() {
         Duration untilDue = inUse.map(keys -> Duration.between(clock.instant(), RotationStep.due(keys, lifetimes)))
                 .orElse(Duration.ZERO);
         if (untilDue.isNegative()) {
@@ -268,7 +273,7 @@ public final class CertificateRotation implements AutoCloseable {
     }
 
     /** Once for each problem. */
-    private void complain(String problem) {
+    private void warnOnce(String problem) {
         if (!closed && !problem.equals(lastProblem)) {
             lastProblem = problem;
             LOG.atWarn()

@@ -86,7 +86,7 @@ final class KeySecret {
     private static String decoded(String base64) {
         try {
             return new String(Base64.getDecoder().decode(base64), UTF_8);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }

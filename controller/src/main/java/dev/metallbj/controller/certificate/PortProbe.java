@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** Does what the API server does before each call: a TLS handshake, with trust in one authority and a check of the name. */
 final class PortProbe {
 
-    private static final int LIMIT_MS = (int) Duration.ofSeconds(5).toMillis();
+    private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
 
     private PortProbe() {}
 
@@ -29,8 +29,8 @@ final class PortProbe {
      */
     static void check(int port, TlsIdentity authority, String name) throws IOException, GeneralSecurityException {
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), LIMIT_MS);
-            plain.setSoTimeout(LIMIT_MS);
+            plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
             try (SSLSocket socket =
                     (SSLSocket) trusting(authority).getSocketFactory().createSocket(plain, name, port, true)) {
                 SSLParameters parameters = socket.getSSLParameters();

@@ -26,7 +26,7 @@ sealed interface RotationStep {
      *
      * @param problem what is wrong with the Secret
      */
-    record Begin(String problem) implements RotationStep {}
+    record IssueAll(String problem) implements RotationStep {}
 
     /** The serving certificate is due, its CA is not. */
     record RenewServing(WebhookKeys old) implements RotationStep {}
@@ -45,12 +45,11 @@ sealed interface RotationStep {
         WebhookKeys stored;
         try {
             stored = WebhookKeys.read(data, host, now);
-        } catch (GeneralSecurityException unusable) {
-            String problem =
-                    data.isEmpty() ? "the Secret is empty or missing" : Objects.toString(unusable.getMessage());
-            return inUse.filter(keys -> holds(keys, host, now))
+        } catch (GeneralSecurityException e) {
+            String problem = data.isEmpty() ? "the Secret is empty or missing" : Objects.toString(e.getMessage());
+            return inUse.filter(keys -> isValid(keys, host, now))
                     .<RotationStep>map(keys -> new Restore(keys, problem))
-                    .orElseGet(() -> new Begin(problem));
+                    .orElseGet(() -> new IssueAll(problem));
         }
         if (isDue(stored.authority().certificate(), lifetimes.authorityLookAhead(), now)) {
             return new RenewAll(stored);
@@ -72,11 +71,11 @@ sealed interface RotationStep {
         return !now.isBefore(WebhookKeys.end(certificate).minus(lookAhead));
     }
 
-    private static boolean holds(WebhookKeys keys, ServiceHost host, Instant now) {
+    private static boolean isValid(WebhookKeys keys, ServiceHost host, Instant now) {
         try {
             keys.check(host, now);
             return true;
-        } catch (GeneralSecurityException ended) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

@@ -95,11 +95,11 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
         try {
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(serving.chain()), parameters);
-        } catch (CertPathValidatorException refused) {
+        } catch (CertPathValidatorException e) {
             throw new GeneralSecurityException(
                     CERTIFICATE + ": cannot be verified with the CA in " + CA_CERTIFICATE + ": "
-                            + Objects.toString(refused.getMessage()),
-                    refused);
+                            + Objects.toString(e.getMessage()),
+                    e);
         }
     }
 
@@ -134,8 +134,8 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
         for (X509Certificate certificate : certificates) {
             try {
                 text.append(pem("CERTIFICATE", certificate.getEncoded()));
-            } catch (GeneralSecurityException impossible) {
-                throw new IllegalStateException("a certificate that was read cannot be written", impossible);
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("a certificate that was read cannot be written", e);
             }
         }
         return text.toString();

@@ -3,7 +3,7 @@ package dev.metallbj.controller.lease;
 import dev.metallbj.controller.lease.state.LeaseMachine;
 import dev.metallbj.controller.lease.state.LeaseRecord;
 import dev.metallbj.controller.lease.state.LeaseSettings;
-import dev.metallbj.controller.lease.state.SeenLease;
+import dev.metallbj.controller.lease.state.ObservedLease;
 import dev.metallbj.controller.lease.state.Step;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
@@ -37,7 +37,7 @@ public final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     /** A turn of the loop at least this often; liveness allows 60 s. */
-    private static final Duration BEAT = Duration.ofSeconds(5);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
     /**
      * Which Lease, and who asks for it.
@@ -80,8 +80,8 @@ public final class Leadership {
     // From here on: the loop's thread only. The term that began last, which may be over: what was written in it counts.
     private Optional<Term> latest = Optional.empty();
     private int termNumber;
-    private Optional<String> standingByFor = Optional.empty();
-    private String complaint = "";
+    private Optional<String> observedLeader = Optional.empty();
+    private String lastWarning = "";
     private boolean closing;
     private boolean releasing;
 
@@ -115,7 +115,7 @@ public final class Leadership {
         watch = Optional.of(news);
     }
 
-    private void unwatch() {
+    private void stopWatch() {
         watch.ifPresent(Informers::close);
         watch = Optional.empty();
     }
@@ -147,54 +147,54 @@ public final class Leadership {
         }
         requests.shutdownNow();
         thread.interrupt();
-        unwatch();
+        stopWatch();
     }
 
     private void run() {
         Health.Loop loop = health.loop("leadership");
         try {
-            while (!closing || releasing && machine.isUnderWay()) {
+            while (!closing || releasing && machine.isRequestInFlight()) {
                 loop.turned();
-                turn();
+                runOnce();
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             return;
         }
         if (releasing) {
             try {
                 release();
-            } catch (KubernetesClientException failed) {
-                complain(Causes.line(failed));
+            } catch (KubernetesClientException e) {
+                warnOnce(Causes.line(e));
             }
         }
     }
 
-    private void turn() throws InterruptedException {
+    private void runOnce() throws InterruptedException {
         Step step = machine.next(System.nanoTime());
-        tell();
+        publishState();
         switch (step) {
             case Step.Read _ ->
                 request(() -> {
-                    Optional<SeenLease> lease = api.read();
+                    Optional<ObservedLease> lease = api.read();
                     return () -> {
-                        answered();
+                        requestSucceeded();
                         machine.read(lease, System.nanoTime());
                     };
                 });
             case Step.Write write -> {
                 LeaseRecord record = LeaseRecord.taken(
-                        write.before().map(SeenLease::record), names.identity(), settings, clock.next());
+                        write.before().map(ObservedLease::record), names.identity(), settings, clock.next());
                 Optional<String> lastWrite = latest.flatMap(Term::lastWrite);
                 request(() -> {
-                    SeenLease lease = api.write(write.before(), record, lastWrite);
+                    ObservedLease lease = api.write(write.before(), record, lastWrite);
                     return () -> {
-                        answered();
+                        requestSucceeded();
                         machine.written(lease, System.nanoTime());
                     };
                 });
             }
             case Step.Wait wait -> {
-                Runnable news = inbox.poll(Math.min(wait.nanos(), BEAT.toNanos()), TimeUnit.NANOSECONDS);
+                Runnable news = inbox.poll(Math.min(wait.nanos(), HEARTBEAT_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
                 if (news != null) {
                     news.run();
                 }
@@ -206,7 +206,7 @@ public final class Leadership {
     private void request(Callable<Runnable> attempt) {
         try {
             requests.execute(() -> inbox.add(outcome(attempt)));
-        } catch (RejectedExecutionException closed) {
+        } catch (RejectedExecutionException e) {
             machine.failed(System.nanoTime());
         }
     }
@@ -214,34 +214,34 @@ public final class Leadership {
     private Runnable outcome(Callable<Runnable> attempt) {
         try {
             return attempt.call();
-        } catch (KubernetesClientException failed) {
-            return () -> failed(failed);
-        } catch (Exception unexpected) {
+        } catch (KubernetesClientException e) {
+            return () -> failed(e);
+        } catch (Exception e) {
             return () -> {
-                complain(unexpected.toString());
+                warnOnce(e.toString());
                 machine.failed(System.nanoTime());
             };
         }
     }
 
-    private void answered() {
-        complaint = "";
+    private void requestSucceeded() {
+        lastWarning = "";
     }
 
     private void failed(KubernetesClientException failed) {
         int code = failed.getCode();
         // 404 of a create is about the namespace.
-        boolean gone = code == HttpURLConnection.HTTP_NOT_FOUND && machine.knowsALease();
+        boolean gone = code == HttpURLConnection.HTTP_NOT_FOUND && machine.leaseExists();
         if (code == HttpURLConnection.HTTP_CONFLICT || gone) {
             machine.conflict(System.nanoTime());
             return;
         }
-        complain(Causes.line(failed));
+        warnOnce(Causes.line(failed));
         machine.failed(System.nanoTime());
     }
 
     private void noticed(Change<Lease> change) {
-        SeenLease seen = LeaseApi.seen(change.object());
+        ObservedLease seen = LeaseApi.seen(change.object());
         if (change.kind() == Change.Kind.DELETED) {
             machine.vanished(seen.resourceVersion(), System.nanoTime());
         } else {
@@ -250,7 +250,7 @@ public final class Leadership {
     }
 
     /** Says what has changed since the last turn. */
-    private void tell() {
+    private void publishState() {
         if (term.isPresent() && (!machine.leads() || machine.term() != termNumber)) {
             lose(term.get());
         }
@@ -263,12 +263,12 @@ public final class Leadership {
         }
         Optional<String> other = machine.otherHolder();
         if (other.isEmpty()) {
-            unwatch();
+            stopWatch();
         } else if (watch.isEmpty() && !closed) {
             watch();
         }
-        if (!other.equals(standingByFor)) {
-            standingByFor = other;
+        if (!other.equals(observedLeader)) {
+            observedLeader = other;
             other.ifPresent(holder -> LOG.atInfo()
                     .addKeyValue("event", "standby")
                     .addKeyValue("leader", holder)
@@ -285,7 +285,7 @@ public final class Leadership {
         LOG.atInfo()
                 .addKeyValue("event", "leaderAcquired")
                 .addKeyValue("leader", names.identity())
-                .addKeyValue("previous", standingByFor.orElse(""))
+                .addKeyValue("previous", observedLeader.orElse(""))
                 .log("this controller is now the leader");
         listener.begun(begun, machine.lastWrite());
     }
@@ -301,9 +301,9 @@ public final class Leadership {
         listener.ended(ended);
     }
 
-    private void complain(String cause) {
-        if (!cause.equals(complaint)) {
-            complaint = cause;
+    private void warnOnce(String cause) {
+        if (!cause.equals(lastWarning)) {
+            lastWarning = cause;
             LOG.atWarn()
                     .addKeyValue("event", "waiting")
                     .addKeyValue("lease", names.namespace() + "/" + names.name())
@@ -315,14 +315,14 @@ public final class Leadership {
     /** @throws KubernetesClientException when it cannot be done; the Lease runs out then */
     private void release() {
         for (int attempt = 1; attempt <= 2 && machine.ours().isPresent(); attempt++) {
-            SeenLease ours = machine.ours().get();
+            ObservedLease ours = machine.ours().get();
             LeaseRecord released = ours.record().released(clock.next());
             try {
                 api.write(Optional.of(ours), released, latest.flatMap(Term::lastWrite));
                 return;
-            } catch (KubernetesClientException failed) {
-                if (failed.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                    throw failed;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    throw e;
                 }
             }
             // A renewal that was given up may have been done all the same.

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.lease;
 
 import dev.metallbj.controller.lease.state.LeaseRecord;
-import dev.metallbj.controller.lease.state.SeenLease;
+import dev.metallbj.controller.lease.state.ObservedLease;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.MergePatch;
 import dev.metallbj.runtime.kubernetes.model.Lease;
@@ -34,7 +34,7 @@ final class LeaseApi {
      *
      * @throws KubernetesClientException when it cannot be read
      */
-    Optional<SeenLease> read() {
+    Optional<ObservedLease> read() {
         return requests.make(client -> Optional.ofNullable(client.resources(Lease.class)
                         .inNamespace(namespace)
                         .withName(name)
@@ -50,7 +50,7 @@ final class LeaseApi {
      * @return what is there now
      * @throws KubernetesClientException with code 409 or 404 when something else is there
      */
-    SeenLease write(Optional<SeenLease> before, LeaseRecord record, Optional<String> lastWrite) {
+    ObservedLease write(Optional<ObservedLease> before, LeaseRecord record, Optional<String> lastWrite) {
         Lease lease = new Lease();
         ObjectMeta metadata = lease.getMetadata();
         metadata.setNamespace(namespace);
@@ -79,10 +79,10 @@ final class LeaseApi {
                 Lease.class);
     }
 
-    static SeenLease seen(Lease lease) {
+    static ObservedLease seen(Lease lease) {
         LeaseSpec spec = lease.getSpec();
         Map<String, String> annotations = lease.getMetadata().getAnnotations();
-        return new SeenLease(
+        return new ObservedLease(
                 lease.getMetadata().getResourceVersion(),
                 new LeaseRecord(
                         spec.holderIdentity(),

@@ -16,23 +16,23 @@ import java.util.function.LongSupplier;
 public final class Term implements Licence {
 
     private final BoundedRequests requests;
-    private final long licence;
+    private final long writeWindow;
     private final LongSupplier nanos;
     private final AtomicLong lastWrite = new AtomicLong();
     private volatile long renewed;
-    private volatile boolean over;
+    private volatile boolean ended;
 
     /**
      * A term that begins now.
      *
      * @param requests that end in time: a write that began with a licence must have ended before another controller may lead
-     * @param licence how long after a renewal writes may begin (the renew deadline)
+     * @param writeWindow how long after a renewal writes may begin (the renew deadline)
      * @param nanos a monotonic clock in nanoseconds
      * @param renewed the start of the request by which the Lease was acquired, on that clock
      */
-    public Term(BoundedRequests requests, Duration licence, LongSupplier nanos, long renewed) {
+    public Term(BoundedRequests requests, Duration writeWindow, LongSupplier nanos, long renewed) {
         this.requests = requests;
-        this.licence = licence.toNanos();
+        this.writeWindow = writeWindow.toNanos();
         this.nanos = nanos;
         this.renewed = renewed;
     }
@@ -58,19 +58,19 @@ public final class Term implements Licence {
 
     /** Whether the Lease was renewed recently enough for a write to begin now. */
     public boolean allowsWrites() {
-        return !over && nanos.getAsLong() - renewed < licence;
+        return !ended && nanos.getAsLong() - renewed < writeWindow;
     }
 
     /** Whether it has ended for good. */
     public boolean isOver() {
-        return over;
+        return ended;
     }
 
     /** A Service was written; the next leader waits until it sees what this one did last. */
     public void wroteService(String resourceVersion) {
         try {
             lastWrite.accumulateAndGet(Long.parseLong(resourceVersion), Math::max);
-        } catch (NumberFormatException opaque) {
+        } catch (NumberFormatException e) {
             // Not comparable, so that nobody could wait for it.
         }
     }
@@ -88,6 +88,6 @@ public final class Term implements Licence {
 
     /** No write begins from now on. */
     void end() {
-        over = true;
+        ended = true;
     }
 }

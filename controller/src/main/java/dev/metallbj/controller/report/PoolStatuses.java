@@ -22,7 +22,7 @@ final class PoolStatuses {
 
     /** Outside of a term. */
     PoolStatuses(BatchedWrites.Machine machine) {
-        this.writes = new BatchedWrites("status of a pool", machine, this::due);
+        this.writes = new BatchedWrites("status of a pool", machine, this::pendingWrites);
     }
 
     /** A term of leadership; nothing is written before something has been counted in it. */
@@ -48,7 +48,7 @@ final class PoolStatuses {
         writes.changed();
     }
 
-    private List<StatusWrite> due() {
+    private List<StatusWrite> pendingWrites() {
         List<StatusWrite> differing = new ArrayList<>();
         for (IPAddressPool pool : pools) {
             PoolCounters counted = counters.get(pool.getMetadata().getName());

@@ -19,12 +19,12 @@ public final class ControllerSearch {
     public record Found(String name, String message) {}
 
     private final OtherControllers.Own own;
-    private final ControllerObjects objects;
+    private final ControllerLister lister;
 
     /** Asks nothing yet. */
     public ControllerSearch(KubernetesClient client, OtherControllers.Own own) {
         this.own = own;
-        this.objects = new ControllerObjects(own, new ControllerObjects.Reader() {
+        this.lister = new ControllerLister(own, new ControllerLister.Reader() {
             @Override
             public <T> T read(Function<KubernetesClient, T> request) {
                 return request.apply(client);
@@ -40,28 +40,28 @@ public final class ControllerSearch {
     public List<Found> find() {
         List<Found> found = new ArrayList<>();
         Set<String> deployments = new HashSet<>();
-        for (Rival rival : objects.pods().running().keySet()) {
-            if (!rival.beingDeleted() && !isReplacedByRollout(rival)) {
-                if (rival.deployment().isEmpty() || deployments.add(rival.deployment())) {
-                    found.add(found(rival));
+        for (ConflictingController conflict : lister.pods().running().keySet()) {
+            if (!conflict.beingDeleted() && !isReplacedByRollout(conflict)) {
+                if (conflict.deployment().isEmpty() || deployments.add(conflict.deployment())) {
+                    found.add(found(conflict));
                 }
             }
         }
-        for (Rival rival : objects.deployments().keySet()) {
-            if (deployments.add(rival.deployment())) {
-                found.add(found(rival));
+        for (ConflictingController conflict : lister.deployments().keySet()) {
+            if (deployments.add(conflict.deployment())) {
+                found.add(found(conflict));
             }
         }
         return found;
     }
 
-    private boolean isReplacedByRollout(Rival rival) {
-        return !rival.deployment().isEmpty() && rival.deployment().equals(own.deployment());
+    private boolean isReplacedByRollout(ConflictingController conflict) {
+        return !conflict.deployment().isEmpty() && conflict.deployment().equals(own.deployment());
     }
 
-    private Found found(Rival rival) {
+    private Found found(ConflictingController conflict) {
         return new Found(
-                rival.deployment().isEmpty() ? rival.pod() : rival.deployment(),
-                rival.message(own.namespace(), own.deployment()));
+                conflict.deployment().isEmpty() ? conflict.pod() : conflict.deployment(),
+                conflict.message(own.namespace(), own.deployment()));
     }
 }

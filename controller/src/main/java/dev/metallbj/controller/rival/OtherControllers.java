@@ -27,34 +27,35 @@ public final class OtherControllers implements Leadership.Listener {
     private final Own own;
     private final EventRecorder events;
     private final BiConsumer<Duration, Runnable> timer;
-    private final Leadership.Listener deciding;
-    private Optional<Looks> looks = Optional.empty();
+    private final Leadership.Listener delegate;
+    private Optional<ConflictingControllerPoller> poller = Optional.empty();
 
     /**
      * Looks at nothing before a term begins.
      *
      * @param timer runs a task that does not block once, after a time
-     * @param deciding is told that a term begins when nobody else decides, and that it ends when somebody does, any number of times in a term; on any
+     * @param delegate is told that a term begins when nobody else decides, and that it ends when somebody does, any number of times in a term; on any
      *     thread, one call at a time. It must not block
      */
     public OtherControllers(
-            Own own, EventRecorder events, BiConsumer<Duration, Runnable> timer, Leadership.Listener deciding) {
+            Own own, EventRecorder events, BiConsumer<Duration, Runnable> timer, Leadership.Listener delegate) {
         this.own = own;
         this.events = events;
         this.timer = timer;
-        this.deciding = deciding;
+        this.delegate = delegate;
     }
 
     @Override
     public synchronized void begun(Term term, Optional<String> lastWrite) {
-        Looks begun = new Looks(own, events, timer, deciding, term, lastWrite);
-        looks = Optional.of(begun);
+        ConflictingControllerPoller begun =
+                new ConflictingControllerPoller(own, events, timer, delegate, term, lastWrite);
+        poller = Optional.of(begun);
         begun.start();
     }
 
     @Override
     public synchronized void ended(Term term) {
-        looks.ifPresent(Looks::end);
-        looks = Optional.empty();
+        poller.ifPresent(ConflictingControllerPoller::end);
+        poller = Optional.empty();
     }
 }

@@ -88,13 +88,13 @@ public final class MemberlistSecret implements AutoCloseable {
             try {
                 ensure();
                 return;
-            } catch (KubernetesClientException | IllegalArgumentException failed) {
+            } catch (KubernetesClientException | IllegalArgumentException e) {
                 // The latter for a name that cannot even be asked for.
-                complain(Causes.line(failed));
+                warnOnce(Causes.line(e));
             }
             try {
                 Thread.sleep(BACKOFF.delay(failures, ThreadLocalRandom.current().nextDouble()));
-            } catch (InterruptedException ended) {
+            } catch (InterruptedException e) {
                 return;
             }
         }
@@ -111,16 +111,16 @@ public final class MemberlistSecret implements AutoCloseable {
             return;
         }
         Optional<HasMetadata> owner = owner();
-        Secret made;
+        Secret created;
         try {
-            made = client.resource(secret(owner)).create();
-        } catch (KubernetesClientException failed) {
-            if (failed.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+            created = client.resource(secret(owner)).create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 // Another controller was faster, as during a rolling update.
                 LOG.atDebug().addKeyValue("secret", names.secret()).log("the memberlist Secret exists already");
                 return;
             }
-            throw failed;
+            throw e;
         }
         LOG.atInfo()
                 .addKeyValue("event", "memberlistSecretCreated")
@@ -130,7 +130,7 @@ public final class MemberlistSecret implements AutoCloseable {
                         owner.map(one -> "deployment/" + names.deployment()).orElse(""))
                 .log("created the gossip key Secret");
         events.record(
-                ObjectRef.of(owner.orElse(made)),
+                ObjectRef.of(owner.orElse(created)),
                 EventRecorder.Type.NORMAL,
                 "MemberlistSecretCreated",
                 "Created the Secret " + names.secret() + ", which holds the speakers' gossip key");
@@ -141,23 +141,23 @@ public final class MemberlistSecret implements AutoCloseable {
         if (data.containsKey(KEY) && !data.get(KEY).isEmpty()) {
             return;
         }
-        String wrong = data.containsKey(KEY)
+        String problem = data.containsKey(KEY)
                 ? "its key " + KEY + " is empty, so the speakers do not encrypt their gossip"
                 : "it has no key " + KEY + ", so the speakers cannot start";
-        String right = "set "
+        String fix = "set "
                 + KEY
                 + " to 16 random bytes in base64, or delete the Secret and restart the controller to create"
                 + " a new one";
         LOG.atWarn()
                 .addKeyValue("event", "memberlistSecretInvalid")
                 .addKeyValue("secret", names.namespace() + "/" + names.secret())
-                .addKeyValue("problem", wrong)
-                .log("the memberlist Secret has no usable key and was left unchanged; " + right);
+                .addKeyValue("problem", problem)
+                .log("the memberlist Secret has no usable key and was left unchanged; " + fix);
         events.record(
                 ObjectRef.of(secret),
                 EventRecorder.Type.WARNING,
                 "MemberlistSecretInvalid",
-                "Secret " + names.secret() + ": " + wrong + "; " + right);
+                "Secret " + names.secret() + ": " + problem + "; " + fix);
     }
 
     /** Empty as well, with one line, when the Deployment does not exist or may not be read: the speakers need the Secret more than an owner. */
@@ -174,11 +174,11 @@ public final class MemberlistSecret implements AutoCloseable {
             if (found != null) {
                 return Optional.of(found);
             }
-        } catch (KubernetesClientException failed) {
-            if (failed.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw failed;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
             }
-            cause = Causes.line(failed);
+            cause = Causes.line(e);
         }
         LOG.atWarn()
                 .addKeyValue("event", "memberlistSecretWithoutOwner")
@@ -217,7 +217,7 @@ public final class MemberlistSecret implements AutoCloseable {
         return Base64.getEncoder().withoutPadding().encodeToString(key);
     }
 
-    private void complain(String cause) {
+    private void warnOnce(String cause) {
         if (!closed && !cause.equals(lastCause)) {
             lastCause = cause;
             LOG.atWarn()

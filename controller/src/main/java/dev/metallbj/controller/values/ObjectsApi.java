@@ -72,10 +72,10 @@ final class ObjectsApi {
     }
 
     /** @throws KubernetesClientException when it is refused or could not be sent */
-    GenericKubernetesResource apply(KubernetesClient client, WantedObject wanted) {
+    GenericKubernetesResource apply(KubernetesClient client, DesiredObject desired) {
         GenericKubernetesResource object =
-                client.getKubernetesSerialization().unmarshal(wanted.json(), GenericKubernetesResource.class);
-        return client.genericKubernetesResources(KINDS.get(wanted.name().kind()))
+                client.getKubernetesSerialization().unmarshal(desired.json(), GenericKubernetesResource.class);
+        return client.genericKubernetesResources(KINDS.get(desired.name().kind()))
                 .inNamespace(namespace)
                 .resource(object)
                 .patch(APPLY);

@@ -13,26 +13,26 @@ import java.util.Set;
  * @param prune what an earlier version of the values asked for and this one does not, in this order; deleted when all has been applied, so that
  *     addresses which move from one pool to another are always in one where that can be had
  */
-record ObjectsPlan(List<WantedObject> apply, List<ObjectName> prune) {
+record ObjectsPlan(List<DesiredObject> apply, List<ObjectName> prune) {
 
     /**
      * Decides.
      *
-     * @param wanted as the ConfigMap has it now
+     * @param desired as the ConfigMap has it now
      * @param labelled which objects with the label exist now
      */
-    static ObjectsPlan of(List<WantedObject> wanted, Set<ObjectName> labelled) {
+    static ObjectsPlan of(List<DesiredObject> desired, Set<ObjectName> labelled) {
         Set<ObjectName> gone = new HashSet<>(labelled);
-        wanted.forEach(object -> gone.remove(object.name()));
+        desired.forEach(object -> gone.remove(object.name()));
         // Advertisements first: one that names a pool which is gone already would be complained about.
         List<ObjectName> prune = gone.stream()
                 .sorted(Comparator.comparing(ObjectName::kind).reversed().thenComparing(ObjectName::name))
                 .toList();
-        return new ObjectsPlan(List.copyOf(wanted), prune);
+        return new ObjectsPlan(List.copyOf(desired), prune);
     }
 
     /** Whether everything that is wanted exists, in whatever version. */
-    static boolean allExist(List<WantedObject> wanted, Set<ObjectName> labelled) {
-        return wanted.stream().allMatch(object -> labelled.contains(object.name()));
+    static boolean allExist(List<DesiredObject> desired, Set<ObjectName> labelled) {
+        return desired.stream().allMatch(object -> labelled.contains(object.name()));
     }
 }

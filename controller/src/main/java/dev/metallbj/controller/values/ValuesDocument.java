@@ -25,10 +25,10 @@ final class ValuesDocument {
     private ValuesDocument() {}
 
     /** What is wrong with the ConfigMap, in a sentence that names the place. */
-    static final class Unreadable extends Exception {
+    static final class InvalidDocumentException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unreadable(String message) {
+        InvalidDocumentException(String message) {
             super(message);
         }
     }
@@ -38,56 +38,56 @@ final class ValuesDocument {
      *
      * @param data of the ConfigMap
      * @param namespace the operator's: each object is applied there, and one that names another is wrong
-     * @throws Unreadable when it cannot be said what is wanted; then nothing may be deleted either
+     * @throws InvalidDocumentException when it cannot be said what is wanted; then nothing may be deleted either
      */
-    static List<WantedObject> read(Map<String, String> data, String namespace) throws Unreadable {
+    static List<DesiredObject> read(Map<String, String> data, String namespace) throws InvalidDocumentException {
         String text = data.get(KEY);
         if (text == null) {
-            throw new Unreadable(
+            throw new InvalidDocumentException(
                     "it has no key " + KEY + ": it must hold a JSON array of IPAddressPools and L2Advertisements");
         }
         JsonNode array = parse(text);
         if (!array.isArray()) {
-            throw new Unreadable(
+            throw new InvalidDocumentException(
                     KEY + " is not an array: it must hold a JSON array of IPAddressPools and L2Advertisements");
         }
-        List<WantedObject> wanted = new ArrayList<>();
+        List<DesiredObject> desired = new ArrayList<>();
         Set<ObjectName> names = new HashSet<>();
         for (JsonNode one : array) {
-            WantedObject object = read(one, KEY + "[" + wanted.size() + "]", namespace);
+            DesiredObject object = read(one, KEY + "[" + desired.size() + "]", namespace);
             if (!names.add(object.name())) {
-                throw new Unreadable(
-                        KEY + "[" + wanted.size() + "]: " + object.name() + " is listed twice: remove one");
+                throw new InvalidDocumentException(
+                        KEY + "[" + desired.size() + "]: " + object.name() + " is listed twice: remove one");
             }
-            wanted.add(object);
+            desired.add(object);
         }
-        wanted.sort((a, b) -> a.name().kind().compareTo(b.name().kind()));
-        return List.copyOf(wanted);
+        desired.sort((a, b) -> a.name().kind().compareTo(b.name().kind()));
+        return List.copyOf(desired);
     }
 
-    private static JsonNode parse(String text) throws Unreadable {
+    private static JsonNode parse(String text) throws InvalidDocumentException {
         try {
             return MAPPER.readTree(text);
-        } catch (JsonProcessingException malformed) {
-            throw new Unreadable(KEY + " is not valid JSON: " + malformed.getOriginalMessage());
+        } catch (JsonProcessingException e) {
+            throw new InvalidDocumentException(KEY + " is not valid JSON: " + e.getOriginalMessage());
         }
     }
 
-    private static WantedObject read(JsonNode object, String place, String namespace) throws Unreadable {
+    private static DesiredObject read(JsonNode object, String path, String namespace) throws InvalidDocumentException {
         String kindText = object.path("kind").asText();
         Optional<ObjectKind> kind = ObjectKind.of(kindText);
         if (kind.isEmpty() || !object.path("apiVersion").asText().equals(ObjectKind.API_VERSION)) {
-            throw new Unreadable(place + ": apiVersion \""
+            throw new InvalidDocumentException(path + ": apiVersion \""
                     + object.path("apiVersion").asText() + "\", kind \"" + kindText
                     + "\": must be " + ObjectKind.API_VERSION + " and IPAddressPool or L2Advertisement");
         }
         String name = object.path("metadata").path("name").asText();
         if (name.isEmpty()) {
-            throw new Unreadable(place + ".metadata.name is empty: set the name of the " + kindText);
+            throw new InvalidDocumentException(path + ".metadata.name is empty: set the name of the " + kindText);
         }
         String own = object.path("metadata").path("namespace").asText();
         if (!own.isEmpty() && !own.equals(namespace)) {
-            throw new Unreadable(place + ".metadata.namespace is \"" + own + "\": must be \"" + namespace
+            throw new InvalidDocumentException(path + ".metadata.namespace is \"" + own + "\": must be \"" + namespace
                     + "\", the controller's namespace, or empty");
         }
         ObjectNode copy = object.deepCopy();
@@ -95,7 +95,7 @@ final class ValuesDocument {
         ObjectNode metadata = copy.withObjectProperty("metadata");
         metadata.put("namespace", namespace);
         metadata.withObjectProperty("labels").put(LABEL, "true");
-        return new WantedObject(new ObjectName(kind.get(), name), copy.toString());
+        return new DesiredObject(new ObjectName(kind.get(), name), copy.toString());
     }
 
     /**

@@ -43,7 +43,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
 
     private final String namespace;
     private final String name;
-    private final Standing standing;
+    private final ValuesApplier applier;
     private final EventRecorder events;
     private final Health.Condition ready;
     private final Informers watch;
@@ -53,7 +53,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
     private volatile Optional<Term> term = Optional.empty();
     private volatile boolean closed;
     // From here on: the thread's only.
-    private String complaint = "";
+    private String lastWarning = "";
     private boolean established;
 
     /**
@@ -68,7 +68,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
             KubernetesClient client, String namespace, String name, EventRecorder events, Health.Condition ready) {
         this.namespace = namespace;
         this.name = name;
-        this.standing = new Standing(client, new ObjectsApi(namespace));
+        this.applier = new ValuesApplier(client, new ObjectsApi(namespace));
         this.events = events;
         this.ready = ready;
         this.watch = new Informers(client);
@@ -112,7 +112,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         try {
             while (!closed) {
                 changes.drainPermits();
-                failures = turn() ? 0 : failures + 1;
+                failures = reconcileOnce() ? 0 : failures + 1;
                 if (failures == 0) {
                     changes.acquire();
                 } else {
@@ -123,47 +123,47 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
                     }
                 }
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             LOG.atDebug().log("the objects of the values are no longer kept");
         }
     }
 
     /** @return whether there is nothing to do before the next change */
-    private boolean turn() {
+    private boolean reconcileOnce() {
         if (!source.synced()) {
             return true;
         }
         try {
             ConfigMap map = source.get(namespace + "/" + name)
-                    .orElseThrow(() -> new ValuesDocument.Unreadable(
+                    .orElseThrow(() -> new ValuesDocument.InvalidDocumentException(
                             "it does not exist: create it (the chart does), or remove --objects-configmap"));
-            List<WantedObject> wanted = ValuesDocument.read(requireNonNullElse(map.getData(), Map.of()), namespace);
+            List<DesiredObject> desired = ValuesDocument.read(requireNonNullElse(map.getData(), Map.of()), namespace);
             Optional<Term> leading = term;
-            return leading.isPresent() ? lead(leading.get(), wanted, map) : standBy(wanted);
-        } catch (ValuesDocument.Unreadable wrong) {
-            waiting("ConfigMap " + name + ": " + wrong.getMessage());
+            return leading.isPresent() ? lead(leading.get(), desired, map) : standBy(desired);
+        } catch (ValuesDocument.InvalidDocumentException e) {
+            warnOnce("ConfigMap " + name + ": " + e.getMessage());
             // Only its change can help, and that wakes.
             return true;
-        } catch (KubernetesClientException failed) {
-            waiting(Causes.line(failed));
+        } catch (KubernetesClientException e) {
+            warnOnce(Causes.line(e));
             return false;
         }
     }
 
-    private boolean lead(Term leading, List<WantedObject> wanted, ConfigMap map) {
-        List<Standing.Refusal> refusals = new ArrayList<>();
-        boolean sent = standing.establish(leading, wanted, refusals);
-        if (!refusals.isEmpty()) {
+    private boolean lead(Term leading, List<DesiredObject> desired, ConfigMap map) {
+        List<ValuesApplier.Rejection> rejections = new ArrayList<>();
+        boolean sent = applier.reconcile(leading, desired, rejections);
+        if (!rejections.isEmpty()) {
             String text = String.join(
-                    "; ", refusals.stream().map(Standing.Refusal::text).toList());
-            if (!text.equals(complaint)) {
+                    "; ", rejections.stream().map(ValuesApplier.Rejection::text).toList());
+            if (!text.equals(lastWarning)) {
                 events.record(
                         ObjectRef.of(map),
                         EventRecorder.Type.WARNING,
                         "ValuesRefused",
                         "Pools or advertisements in the chart values were rejected: " + text);
             }
-            waiting(text);
+            warnOnce(text);
             return false;
         }
         if (sent) {
@@ -173,11 +173,11 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         return true;
     }
 
-    private boolean standBy(List<WantedObject> wanted) {
+    private boolean standBy(List<DesiredObject> desired) {
         if (established) {
             return true;
         }
-        if (standing.exist(wanted)) {
+        if (applier.exist(desired)) {
             established();
             return true;
         }
@@ -187,16 +187,16 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
 
     private void established() {
         established = true;
-        complaint = "";
+        lastWarning = "";
         ready.holds();
     }
 
     /** Once for each cause. Does not make a controller unready that was ready: it still serves what it served. */
-    private void waiting(String cause) {
-        if (closed || cause.equals(complaint)) {
+    private void warnOnce(String cause) {
+        if (closed || cause.equals(lastWarning)) {
             return;
         }
-        complaint = cause;
+        lastWarning = cause;
         if (!established) {
             ready.fails(cause);
         }

@@ -50,8 +50,11 @@ public final class Admission {
         put(
                 "v1beta1-ipaddresspool",
                 ReviewedKind.POOL,
-                new PoolDecider(operatorNamespace, lbClass, stored, services, nodes));
-        put("v1beta1-l2advertisement", ReviewedKind.ADVERTISEMENT, new AdvertisementDecider(operatorNamespace, stored));
+                new PoolValidator(operatorNamespace, lbClass, stored, services, nodes));
+        put(
+                "v1beta1-l2advertisement",
+                ReviewedKind.ADVERTISEMENT,
+                new AdvertisementValidator(operatorNamespace, stored));
         putBgp("BGPAdvertisement", stored, operatorNamespace, "v1beta1");
         putBgp("Community", stored, operatorNamespace, "v1beta1");
         putBgp("BFDProfile", stored, operatorNamespace, "v1beta1");
@@ -69,23 +72,23 @@ public final class Admission {
             put(
                     version + "-" + kind.toLowerCase(Locale.ROOT),
                     ReviewedKind.untyped(kind, versions),
-                    request -> new BgpDecider(kind, namespace, stored).decide(request));
+                    request -> new BgpValidator(kind, namespace, stored).validate(request));
         }
     }
 
-    private <S> void put(String path, ReviewedKind<S> kind, Decider<S> decider) {
+    private <S> void put(String path, ReviewedKind<S> kind, Validator<S> validator) {
         handlers.put(
                 PREFIX + path,
-                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> answer(kind, decider, body)));
+                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> review(kind, validator, body)));
     }
 
-    private static <S> byte[] answer(ReviewedKind<S> kind, Decider<S> decider, InputStream body)
+    private static <S> byte[] review(ReviewedKind<S> kind, Validator<S> validator, InputStream body)
             throws IOException, BadRequestException, UnavailableException {
         AdmissionRequest<S> request = kind.check(ReviewBody.read(body, kind.type(), "an AdmissionReview"));
-        Decision decision = decider.decide(request);
-        if (decision instanceof Decision.Refused(String message)) {
+        Decision decision = validator.validate(request);
+        if (decision instanceof Decision.Denied(String message)) {
             LOG.atInfo().addKeyValue("event", "admissionRefused").log(message);
         }
-        return ReviewAnswer.of(request.uid(), decision);
+        return ReviewResponse.of(request.uid(), decision);
     }
 }

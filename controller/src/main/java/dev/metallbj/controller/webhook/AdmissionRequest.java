@@ -41,7 +41,7 @@ record AdmissionRequest<S>(
      * Whether nothing is at stake: an update that leaves the spec alone, such as one of labels or finalizers. It must get through also where the
      * object as stored would be refused today, or it could never be cleaned up.
      */
-    boolean leavesSpecAlone() {
+    boolean isSpecUnchanged() {
         return operation == Operation.UPDATE
                 && (object.map(Item::deleted).orElse(false)
                         || (object.flatMap(Item::spec).equals(before.flatMap(Item::spec))

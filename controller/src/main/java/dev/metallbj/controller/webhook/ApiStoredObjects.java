@@ -33,10 +33,10 @@ final class ApiStoredObjects implements StoredObjects {
     static final Duration LIMIT = Duration.ofSeconds(2);
 
     /** How much earlier than the limit the client's own clock may ring. */
-    private static final Duration CLOCKS = Duration.ofMillis(100);
+    private static final Duration TIMER_TOLERANCE = Duration.ofMillis(100);
 
     /** Objects of one page: all pools and advertisements in nearly every cluster, and about 1 KiB each. */
-    private static final long PAGE = 250;
+    private static final long PAGE_SIZE = 250;
 
     private final BoundedRequests requests;
     private final String namespace;
@@ -83,7 +83,7 @@ final class ApiStoredObjects implements StoredObjects {
     private <T extends HasMetadata> List<T> list(String what, Class<T> type, String inNamespace)
             throws UnavailableException {
         List<T> all = new ArrayList<>();
-        ListOptions options = new ListOptionsBuilder().withLimit(PAGE).build();
+        ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
         do {
             KubernetesResourceList<T> page = page(what, type, inNamespace, options);
             for (T object : page.getItems()) {
@@ -100,14 +100,15 @@ final class ApiStoredObjects implements StoredObjects {
         long start = System.nanoTime();
         try {
             return requests.make(client -> list(client, type, inNamespace, options));
-        } catch (KubernetesClientException failed) {
-            boolean late = System.nanoTime() - start >= LIMIT.minus(CLOCKS).toNanos();
+        } catch (KubernetesClientException e) {
+            boolean late =
+                    System.nanoTime() - start >= LIMIT.minus(TIMER_TOLERANCE).toNanos();
             throw new UnavailableException(
                     "cannot read the " + what + ": "
                             + (late
                                     ? "no response from the API server within " + LIMIT.toSeconds() + " s"
-                                    : Causes.line(failed)),
-                    failed);
+                                    : Causes.line(e)),
+                    e);
         }
     }
 

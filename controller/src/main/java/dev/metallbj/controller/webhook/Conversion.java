@@ -47,7 +47,7 @@ public final class Conversion {
             @Nullable String desiredAPIVersion,
             @Nullable List<JsonNode> objects) {}
 
-    private record Answer(String apiVersion, String kind, Response response) {}
+    private record ReviewWithResponse(String apiVersion, String kind, Response response) {}
 
     private record Response(
             String uid,
@@ -65,10 +65,10 @@ public final class Conversion {
 
     /** For {@link #PATH}. */
     public static HttpHandler handler() {
-        return new ReviewHandler(PATH, KIND + " is converted", Conversion::answer);
+        return new ReviewHandler(PATH, KIND + " is converted", Conversion::review);
     }
 
-    private static byte[] answer(InputStream body) throws IOException, BadRequestException {
+    private static byte[] review(InputStream body) throws IOException, BadRequestException {
         Review review = ReviewBody.read(body, TYPE, "a ConversionReview");
         if (review == null || !"ConversionReview".equals(review.kind())) {
             throw ReviewedKind.wrong("kind", review == null ? null : review.kind(), "must be ConversionReview");
@@ -88,7 +88,7 @@ public final class Conversion {
         if (uid == null || uid.isBlank()) {
             throw ReviewedKind.wrong("request.uid", uid, "the API server sets one for each request");
         }
-        return ReviewAnswer.json(new Answer(version, "ConversionReview", convert(uid, request)));
+        return ReviewResponse.json(new ReviewWithResponse(version, "ConversionReview", convert(uid, request)));
     }
 
     private static Response convert(String uid, Request request) {

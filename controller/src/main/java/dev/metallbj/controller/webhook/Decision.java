@@ -20,5 +20,5 @@ sealed interface Decision {
      *
      * @param message names object, field, value and what would be right, for every problem
      */
-    record Refused(String message) implements Decision {}
+    record Denied(String message) implements Decision {}
 }

@@ -18,15 +18,15 @@ final class Namespaces {
      * Why an object is refused that nothing would act on.
      *
      * @param object as messages name it
-     * @param right the operator's namespace
+     * @param expected the operator's namespace
      */
-    static String refusal(String object, String namespace, String right) {
+    static String refusal(String object, String namespace, String expected) {
         return object
                 + ": metadata.namespace \""
                 + namespace
                 + "\" is not the controller's namespace, so the object would have no effect; create it in"
                 + " the namespace \""
-                + right
+                + expected
                 + "\"";
     }
 }

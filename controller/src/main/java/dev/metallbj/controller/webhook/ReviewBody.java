@@ -27,7 +27,7 @@ final class ReviewBody {
     static final int LIMIT = 3 << 20;
 
     /** Bytes of a rejected body that are read and dropped; a client that is still sending would not see the answer. */
-    static final int DRAINED = 16 << 20;
+    static final int MAX_DRAINED_BYTES = 16 << 20;
 
     /** Values and brackets; one address takes about 60 bytes of a heap of 24 MiB, and the largest pool that is accepted has 10,000. */
     static final int TOKENS = 50_000;
@@ -54,20 +54,20 @@ final class ReviewBody {
     static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
             throws BadRequestException, IOException {
         try {
-            return JSON.readValue(new Limited(body), type);
-        } catch (TooLargeException tooLarge) {
+            return JSON.readValue(new LimitedInputStream(body), type);
+        } catch (TooLargeException e) {
             throw tooLarge();
-        } catch (MismatchedInputException wrongType) {
-            throw new BadRequestException(400, describe(wrongType, wanted));
-        } catch (JacksonException notJson) {
-            if (isTooMuch(notJson)) {
+        } catch (MismatchedInputException e) {
+            throw new BadRequestException(400, describe(e, wanted));
+        } catch (JacksonException e) {
+            if (exceedsParserLimits(e)) {
                 throw new BadRequestException(
                         413,
                         "the body has more than " + TOKENS
                                 + " values, or is nested too deeply; make the object smaller");
             }
             throw new BadRequestException(
-                    400, "the body is not valid JSON" + place(notJson.getLocation()) + "; expected " + wanted);
+                    400, "the body is not valid JSON" + position(e.getLocation()) + "; expected " + wanted);
         }
     }
 
@@ -80,10 +80,10 @@ final class ReviewBody {
                         + " for example by using ranges instead of single addresses");
     }
 
-    /** Reads what is left of a body that is answered with an error, up to {@link #DRAINED} bytes. */
+    /** Reads what is left of a body that is answered with an error, up to {@link #MAX_DRAINED_BYTES} bytes. */
     static void drain(InputStream body) throws IOException {
         byte[] dropped = new byte[8 << 10];
-        for (int total = 0; total < DRAINED; ) {
+        for (int total = 0; total < MAX_DRAINED_BYTES; ) {
             int count = body.read(dropped);
             if (count < 0) {
                 return;
@@ -92,9 +92,9 @@ final class ReviewBody {
         }
     }
 
-    private static boolean isTooMuch(Throwable problem) {
+    private static boolean exceedsParserLimits(Throwable problem) {
         return problem instanceof StreamConstraintsException
-                || problem.getCause() != null && isTooMuch(problem.getCause());
+                || problem.getCause() != null && exceedsParserLimits(problem.getCause());
     }
 
     private static String describe(MismatchedInputException problem, String wanted) {
@@ -102,7 +102,7 @@ final class ReviewBody {
         if (field.isEmpty()) {
             return "the body is not a JSON object; expected " + wanted;
         }
-        return field + " has the wrong type" + place(problem.getLocation()) + "; expected "
+        return field + " has the wrong type" + position(problem.getLocation()) + "; expected "
                 + wanted(problem.getTargetType());
     }
 
@@ -137,7 +137,7 @@ final class ReviewBody {
         return path.toString();
     }
 
-    private static String place(@Nullable JsonLocation location) {
+    private static String position(@Nullable JsonLocation location) {
         return location == null ? "" : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 
@@ -146,10 +146,10 @@ final class ReviewBody {
     }
 
     /** Ends in an exception after {@link #LIMIT} bytes. */
-    private static final class Limited extends FilterInputStream {
+    private static final class LimitedInputStream extends FilterInputStream {
         private int left = LIMIT;
 
-        Limited(InputStream body) {
+        LimitedInputStream(InputStream body) {
             super(body);
         }
 

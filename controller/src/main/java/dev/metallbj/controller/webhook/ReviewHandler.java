@@ -28,7 +28,7 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
          *
          * @param body is read to its end when it is good
          */
-        byte[] answer(InputStream body) throws IOException, BadRequestException, UnavailableException;
+        byte[] review(InputStream body) throws IOException, BadRequestException, UnavailableException;
     }
 
     @Override
@@ -36,15 +36,15 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
         try (exchange) {
             try {
                 checkHead(exchange);
-                respond(exchange, 200, reviewer.answer(exchange.getRequestBody()));
-            } catch (BadRequestException bad) {
-                LOG.atDebug().addKeyValue("path", path).log(bad.explanation());
-                fail(exchange, bad.code(), bad.explanation());
-            } catch (UnavailableException unavailable) {
-                LOG.atWarn().addKeyValue("path", path).log(unavailable.explanation());
-                fail(exchange, 500, unavailable.explanation());
-            } catch (RuntimeException unexpected) {
-                LOG.atError().addKeyValue("path", path).setCause(unexpected).log("failed to review an object");
+                respond(exchange, 200, reviewer.review(exchange.getRequestBody()));
+            } catch (BadRequestException e) {
+                LOG.atDebug().addKeyValue("path", path).log(e.explanation());
+                fail(exchange, e.code(), e.explanation());
+            } catch (UnavailableException e) {
+                LOG.atWarn().addKeyValue("path", path).log(e.explanation());
+                fail(exchange, 500, e.explanation());
+            } catch (RuntimeException e) {
+                LOG.atError().addKeyValue("path", path).setCause(e).log("failed to review an object");
                 fail(exchange, 500, "the controller failed to review the object; see its log");
             }
         }
@@ -86,7 +86,7 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
 
     private static void fail(HttpExchange exchange, int code, String message) throws IOException {
         ReviewBody.drain(exchange.getRequestBody());
-        respond(exchange, code, ReviewAnswer.failure(code, message));
+        respond(exchange, code, ReviewResponse.failure(code, message));
     }
 
     private static void respond(HttpExchange exchange, int code, byte[] body) throws IOException {

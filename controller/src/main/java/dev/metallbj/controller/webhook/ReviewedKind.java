@@ -36,7 +36,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
     private static final String REVIEW_VERSION = "admission.k8s.io/v1";
 
     /** Characters of a value in a message. */
-    private static final int LONGEST_VALUE = 100;
+    private static final int MAX_VALUE_LENGTH = 100;
 
     /** A kind that may have been stored without a schema, so that its spec may be anything. */
     static ReviewedKind<JsonNode> untyped(String name, String... versions) {
@@ -155,6 +155,6 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
 
     /** For messages: it may be anything, of any length. */
     static String shortened(String value) {
-        return value.length() <= LONGEST_VALUE ? value : value.substring(0, LONGEST_VALUE) + "...";
+        return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 }

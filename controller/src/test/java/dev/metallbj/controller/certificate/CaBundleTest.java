@@ -24,7 +24,7 @@ class CaBundleTest {
             new CertificateIssuer(new ServiceHost("metallb-system", "webhook"), Lifetimes.DEFAULT);
 
     @Test
-    void anEmptyOneIsFilled() throws Exception {
+    void fillsAnEmptyBundle() throws Exception {
         X509Certificate own = authority(NOW);
         String written =
                 new CaBundle(List.of(own), Set.of()).replacement("", NOW).orElseThrow();
@@ -32,7 +32,7 @@ class CaBundleTest {
     }
 
     @Test
-    void whatIsRightIsLeftAlone() throws Exception {
+    void leavesACorrectBundleUnchanged() throws Exception {
         X509Certificate own = authority(NOW);
         X509Certificate old = authority(NOW.minusSeconds(1));
         CaBundle wanted = new CaBundle(List.of(own), Set.of());
@@ -41,12 +41,12 @@ class CaBundleTest {
     }
 
     @Test
-    void othersOfOursStayUntilTheyExpire() throws Exception {
+    void retainsOurOtherCasUntilTheyExpire() throws Exception {
         X509Certificate own = authority(NOW);
         X509Certificate old = authority(NOW.minusSeconds(1));
         X509Certificate expired = authority(NOW.minus(Duration.ofDays(3651)));
         X509Certificate original = TlsIdentity.certificates(new TlsIdentity.PemText(
-                        "", Originals.secret("x", NOW, Duration.ofDays(10)).getOrDefault("ca.crt", "")))
+                        "", MetalLbSecrets.secret("x", NOW, Duration.ofDays(10)).getOrDefault("ca.crt", "")))
                 .getFirst();
         CaBundle wanted = new CaBundle(List.of(own), Set.of());
         assertEquals(
@@ -59,7 +59,7 @@ class CaBundleTest {
     }
 
     @Test
-    void whatLostTheRaceGoes() throws Exception {
+    void removesACaThatNeverReachedTheSecret() throws Exception {
         X509Certificate own = authority(NOW);
         X509Certificate lost = authority(NOW);
         CaBundle wanted = new CaBundle(List.of(own), Set.of(lost));
@@ -81,7 +81,7 @@ class CaBundleTest {
     }
 
     @Test
-    void theyAreNotMoreThanAHandful() throws Exception {
+    void limitsTheNumberOfRetainedCas() throws Exception {
         X509Certificate own = authority(NOW);
         X509Certificate[] many = new X509Certificate[20];
         for (int i = 0; i < many.length; i++) {

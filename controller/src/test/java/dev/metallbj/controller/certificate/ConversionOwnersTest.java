@@ -14,7 +14,7 @@ class ConversionOwnersTest {
             """;
 
     @Test
-    void whoUpdatesOwnsNothingOfIt() {
+    void removesTheConversionFromUpdateManagers() {
         List<Map<String, Object>> managers = managers(APPLIER + """
                 - {manager: controller, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:conversion": {"f:webhook": {}}}}}
                 - {manager: kubectl, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:conversion": {".": {}}, "f:scope": {}}}}
@@ -27,7 +27,7 @@ class ConversionOwnersTest {
     }
 
     @Test
-    void whatIsRightIsLeftAlone() {
+    void leavesCorrectManagedFieldsUnchanged() {
         List<Map<String, Object>> managers = managers(APPLIER);
         assertEquals(managers, ConversionOwners.onlyAppliers(managers));
     }

@@ -25,7 +25,7 @@ class RotationStepTest {
     private final CertificateIssuer issuer = new CertificateIssuer(HOST, LIFETIMES);
 
     @Test
-    void thereIsAValidCertificateThroughTwentyYears() throws Exception {
+    void certificateStaysValidForTwentyYears() throws Exception {
         WebhookKeys keys = issuer.all(START);
         int servings = 0;
         int authorities = 0;
@@ -47,7 +47,7 @@ class RotationStepTest {
                     authorities++;
                 }
                 case RotationStep.Restore other -> throw new AssertionError(other);
-                case RotationStep.Begin other -> throw new AssertionError(other);
+                case RotationStep.IssueAll other -> throw new AssertionError(other);
             }
         }
         assertEquals(2, authorities);
@@ -55,7 +55,7 @@ class RotationStepTest {
     }
 
     @Test
-    void anUnusableSecretGetsBackWhatIsInUse() throws Exception {
+    void restoresAnInvalidSecretFromTheKeysInUse() throws Exception {
         WebhookKeys keys = issuer.all(START);
         RotationStep.Restore deleted =
                 assertInstanceOf(RotationStep.Restore.class, decide(Map.of(), Optional.of(keys), START));
@@ -67,24 +67,24 @@ class RotationStepTest {
     }
 
     @Test
-    void withoutAnythingThatHoldsItBegins() throws Exception {
-        assertInstanceOf(RotationStep.Begin.class, decide(Map.of(), Optional.empty(), START));
+    void issuesNewKeysIfNoneAreValid() throws Exception {
+        assertInstanceOf(RotationStep.IssueAll.class, decide(Map.of(), Optional.empty(), START));
         WebhookKeys old = issuer.all(START.minus(Duration.ofDays(400)));
-        RotationStep.Begin begin =
-                assertInstanceOf(RotationStep.Begin.class, decide(old.data(), Optional.of(old), START));
+        RotationStep.IssueAll begin =
+                assertInstanceOf(RotationStep.IssueAll.class, decide(old.data(), Optional.of(old), START));
         assertTrue(begin.problem().startsWith("tls.crt: expired at "), begin.problem());
     }
 
     @Test
-    void anOriginalsSecretIsKeptUntilItIsDue() throws Exception {
-        Map<String, String> secret = Originals.secret(HOST.name(), START, Duration.ofDays(3650));
+    void keepsMetalLbsSecretUntilRenewalIsDue() throws Exception {
+        Map<String, String> secret = MetalLbSecrets.secret(HOST.name(), START, Duration.ofDays(3650));
         assertInstanceOf(RotationStep.Keep.class, decide(secret, Optional.empty(), START));
         assertInstanceOf(
                 RotationStep.RenewAll.class, decide(secret, Optional.empty(), START.plus(Duration.ofDays(3290))));
     }
 
     @Test
-    void lifetimesThatWouldRenewForEverAreRefused() {
+    void rejectsLifetimesThatWouldCauseEndlessRenewal() {
         Duration day = Duration.ofDays(1);
         assertThrows(IllegalArgumentException.class, () -> new Lifetimes(day, day, day, day, day, day));
     }

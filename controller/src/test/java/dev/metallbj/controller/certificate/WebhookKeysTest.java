@@ -41,7 +41,7 @@ class WebhookKeysTest {
     private final CertificateIssuer issuer = new CertificateIssuer(HOST, Lifetimes.DEFAULT);
 
     @Test
-    void theCertificatesSayWhatTheyAreFor() throws Exception {
+    void certificatesDeclareTheirUsage() throws Exception {
         WebhookKeys keys = issuer.all(now);
         X509Certificate authority = keys.authority().certificate();
         X509Certificate serving = keys.serving().certificate();
@@ -71,7 +71,7 @@ class WebhookKeysTest {
     }
 
     @Test
-    void anotherLibraryReadsAndWritesTheSame() throws Exception {
+    void encodingMatchesAnotherLibrary() throws Exception {
         WebhookKeys keys = issuer.all(now);
         X509Certificate authority = keys.authority().certificate();
         var identifiers = new JcaX509ExtensionUtils();
@@ -93,7 +93,7 @@ class WebhookKeysTest {
     }
 
     @Test
-    void aClientThatTrustsTheAuthorityAcceptsEachName() throws Exception {
+    void clientThatTrustsTheCaAcceptsEachHostName() throws Exception {
         WebhookKeys keys = issuer.all(Instant.now());
         try (HttpPort port = open(keys)) {
             for (String name : HOST.names()) {
@@ -106,7 +106,7 @@ class WebhookKeysTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() throws Exception {
+    void keysSurviveARoundTripThroughTheSecret() throws Exception {
         WebhookKeys keys = issuer.all(now);
         WebhookKeys read = WebhookKeys.read(keys.data(), HOST, now);
         assertTrue(read.sameAs(keys));
@@ -115,8 +115,8 @@ class WebhookKeysTest {
     }
 
     @Test
-    void theSecretOfAnOriginalIsTakenOver() throws Exception {
-        Map<String, String> secret = Originals.secret(HOST.name(), now, Duration.ofDays(3650));
+    void adoptsMetalLbsSecret() throws Exception {
+        Map<String, String> secret = MetalLbSecrets.secret(HOST.name(), now, Duration.ofDays(3650));
         assertTrue(secret.getOrDefault("tls.key", "").startsWith("-----BEGIN RSA PRIVATE KEY-----"));
         WebhookKeys keys = WebhookKeys.read(secret, HOST, now);
         assertEquals("RSA", keys.serving().key().getAlgorithm());
@@ -133,7 +133,7 @@ class WebhookKeysTest {
     }
 
     @Test
-    void aServingCertificateDoesNotOutliveItsAuthority() throws Exception {
+    void servingCertificateDoesNotOutliveItsCa() throws Exception {
         WebhookKeys keys = issuer.all(now);
         Instant late = now.plus(Duration.ofDays(3600));
         Instant end = issuer.serving(keys.authority(), late)
@@ -145,11 +145,11 @@ class WebhookKeysTest {
     }
 
     @Test
-    void garbageIsNamed() throws Exception {
+    void errorNamesTheInvalidSecretKey() throws Exception {
         Map<String, String> good = issuer.all(now).data();
         Map<String, String> other = issuer.all(now).data();
         String otherHost = "webhook.default.svc";
-        Map<String, String> otherName = Originals.secret(otherHost, now, Duration.ofDays(1));
+        Map<String, String> otherName = MetalLbSecrets.secret(otherHost, now, Duration.ofDays(1));
 
         assertProblem("ca.crt: is missing", with(good, "ca.crt", ""), now);
         assertProblem(

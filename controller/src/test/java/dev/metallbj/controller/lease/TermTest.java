@@ -48,7 +48,7 @@ class TermTest {
     }
 
     @Test
-    void noRenewalBringsAnEndedTermBack() {
+    void renewalDoesNotReviveAnEndedTerm() {
         term.end();
         term.renewed(now);
         assertEquals(Optional.empty(), write());

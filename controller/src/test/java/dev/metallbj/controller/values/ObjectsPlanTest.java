@@ -12,15 +12,15 @@ class ObjectsPlanTest {
     private static final ObjectName POOL = new ObjectName(ObjectKind.POOL, "a");
     private static final ObjectName OLD_POOL = new ObjectName(ObjectKind.POOL, "old");
     private static final ObjectName OLD_ADVERTISEMENT = new ObjectName(ObjectKind.ADVERTISEMENT, "old");
-    private static final WantedObject WANTED = new WantedObject(POOL, "{}");
+    private static final DesiredObject WANTED = new DesiredObject(POOL, "{}");
 
     @Test
-    void whatIsWantedIsAppliedEvenIfItExists() {
+    void appliesDesiredObjectsEvenIfTheyExist() {
         assertEquals(new ObjectsPlan(List.of(WANTED), List.of()), ObjectsPlan.of(List.of(WANTED), Set.of(POOL)));
     }
 
     @Test
-    void whatIsNotWantedAnyMoreGoesAdvertisementsFirst() {
+    void prunesAdvertisementsBeforePools() {
         assertEquals(
                 new ObjectsPlan(List.of(WANTED), List.of(OLD_ADVERTISEMENT, OLD_POOL)),
                 ObjectsPlan.of(List.of(WANTED), Set.of(OLD_POOL, POOL, OLD_ADVERTISEMENT)));

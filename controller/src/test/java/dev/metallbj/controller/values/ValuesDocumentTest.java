@@ -14,24 +14,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ValuesDocumentTest {
     private static final String NAMESPACE = "metallb-system";
 
-    private static List<WantedObject> read(String json) throws ValuesDocument.Unreadable {
+    private static List<DesiredObject> read(String json) throws ValuesDocument.InvalidDocumentException {
         return ValuesDocument.read(Map.of(ValuesDocument.KEY, json), NAMESPACE);
     }
 
     @Test
     void poolsComeBeforeAdvertisementsAndKeepTheirOrder() throws Exception {
-        List<WantedObject> wanted = read("""
+        List<DesiredObject> desired = read("""
                 [{"apiVersion": "metallb.io/v1beta1", "kind": "L2Advertisement", "metadata": {"name": "a"}, "spec": {}},
                  {"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {"name": "z"}, "spec": {}},
                  {"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {"name": "b"}, "spec": {}}]
                 """);
         assertEquals(
                 List.of("IPAddressPool z", "IPAddressPool b", "L2Advertisement a"),
-                wanted.stream().map(object -> object.name().toString()).toList());
+                desired.stream().map(object -> object.name().toString()).toList());
     }
 
     @Test
-    void isAppliedWithTheLabelAndInTheNamespace() throws Exception {
+    void addsTheLabelAndTheNamespace() throws Exception {
         String json = read("""
                 [{"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool",
                   "metadata": {"name": "z", "labels": {"zone": "a"}}, "spec": {"addresses": ["192.0.2.0/24"]}}]
@@ -50,13 +50,13 @@ class ValuesDocumentTest {
                 [{"apiVersion": "metallb.io/v1beta1", "kind": "L2Advertisement", "metadata": {"name": "a"},
                   "spec": {"nodeSelectors": [{}], "other": {"deep": {}}}},
                  {"apiVersion": "metallb.io/v1beta1", "kind": "L2Advertisement", "metadata": {"name": "b"}, "spec": {}}]
-                """).stream().map(WantedObject::json).collect(java.util.stream.Collectors.joining("\n"));
+                """).stream().map(DesiredObject::json).collect(java.util.stream.Collectors.joining("\n"));
         assertTrue(json.contains("\"spec\":{\"nodeSelectors\":[{}]}"), json);
         assertEquals(1, json.split("\"spec\"", -1).length - 1, json);
     }
 
     @Test
-    void anEmptyListIsReadable() throws Exception {
+    void acceptsAnEmptyList() throws Exception {
         assertEquals(List.of(), read("[]"));
     }
 
@@ -69,26 +69,27 @@ class ValuesDocumentTest {
             [{"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {}}]          | objects.json[0].metadata.name is empty
             [{"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {"name": "a", "namespace": "b"}}] | namespace is "b": must be "metallb-system"
             """)
-    void whatCannotBeReadNamesThePlace(String json, String expected) {
-        String message = String.valueOf(
-                assertThrows(ValuesDocument.Unreadable.class, () -> read(json)).getMessage());
+    void errorNamesTheInvalidField(String json, String expected) {
+        String message = String.valueOf(assertThrows(ValuesDocument.InvalidDocumentException.class, () -> read(json))
+                .getMessage());
         assertTrue(message.contains(expected), message);
     }
 
     @Test
-    void aNameTwiceIsUnreadable() {
+    void rejectsDuplicateNames() {
         String pool =
                 "{\"apiVersion\": \"metallb.io/v1beta1\", \"kind\": \"IPAddressPool\", \"metadata\": {\"name\": \"a\"}}";
-        String message =
-                String.valueOf(assertThrows(ValuesDocument.Unreadable.class, () -> read("[" + pool + "," + pool + "]"))
+        String message = String.valueOf(
+                assertThrows(ValuesDocument.InvalidDocumentException.class, () -> read("[" + pool + "," + pool + "]"))
                         .getMessage());
         assertTrue(message.contains("objects.json[1]: IPAddressPool a is listed twice"), message);
     }
 
     @Test
-    void aConfigMapWithoutTheKeyIsUnreadable() {
+    void rejectsAConfigMapWithoutTheKey() {
         String message = String.valueOf(assertThrows(
-                        ValuesDocument.Unreadable.class, () -> ValuesDocument.read(Map.of("other", "[]"), NAMESPACE))
+                        ValuesDocument.InvalidDocumentException.class,
+                        () -> ValuesDocument.read(Map.of("other", "[]"), NAMESPACE))
                 .getMessage());
         assertTrue(message.contains("no key objects.json"), message);
     }

@@ -27,7 +27,7 @@ class AdmissionRulesTest {
             [203.0.113.0/26, 203.0.113.32/27] | spec.addresses[1]
             [192.0.2.127-192.0.2.130]         | spec.addresses[0]
             """)
-    void invalidAddresses(String addresses, String field) {
+    void deniesInvalidAddresses(String addresses, String field) {
         assertTrue(webhook.pool("stored", "{addresses: [192.0.2.128/25]}").allowed());
         assertDenied(field, webhook.pool("new", "{addresses: " + addresses + "}"));
     }
@@ -39,7 +39,7 @@ class AdmissionRulesTest {
             serviceSelectors: [{matchExpressions: [{key: app, operator: Like}]}]      | serviceSelectors[0]
             serviceSelectors: [{matchExpressions: [{key: app, operator: NotIn, values: [a, a]}]}] | serviceSelectors[0]
             """)
-    void invalidServiceAllocation(String allocation, String field) {
+    void deniesAnInvalidServiceAllocation(String allocation, String field) {
         assertDenied(
                 "spec.serviceAllocation." + field,
                 webhook.pool("new", "{addresses: [203.0.113.0/26], serviceAllocation: {" + allocation + "}}"));

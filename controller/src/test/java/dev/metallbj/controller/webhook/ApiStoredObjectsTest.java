@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ApiStoredObjectsTest {
 
     @Test
-    void aSilentServerIsGivenUpInTime() throws IOException {
+    void timesOutIfTheApiServerDoesNotRespond() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 KubernetesClient client = client(silent.getLocalPort())) {
             ApiStoredObjects stored = new ApiStoredObjects(client, "metallb-system");
@@ -33,7 +33,7 @@ class ApiStoredObjectsTest {
     }
 
     @Test
-    void anAbsentServerIsNamed() throws IOException {
+    void errorNamesAnUnreachableApiServer() throws IOException {
         int port;
         try (ServerSocket taken = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             port = taken.getLocalPort();

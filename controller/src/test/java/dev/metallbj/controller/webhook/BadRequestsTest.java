@@ -46,13 +46,13 @@ class BadRequestsTest {
     }
 
     @AfterEach
-    void theNextRequestIsAnswered() {
+    void assertNextRequestSucceeds() {
         assertTrue(webhook.post(POOLS, good()).allowed());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "HEAD", "PUT", "DELETE", "OPTIONS"})
-    void onlyPost(String method) {
+    void rejectsMethodsOtherThanPost(String method) {
         if (method.equals("HEAD")) {
             assertEquals(405, status(method));
             return;
@@ -68,7 +68,7 @@ class BadRequestsTest {
                 "text/plain|is \"text/plain\"; must be application/json",
                 "application/jsonx|must be application/json"
             })
-    void onlyJson(String type, String message) {
+    void rejectsContentTypesOtherThanJson(String type, String message) {
         assertFailure(
                 webhook.send(to(POOLS).header("Content-Type", type).POST(BodyPublishers.ofString(good()))),
                 415,
@@ -86,7 +86,7 @@ class BadRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/more", "x"})
-    void onlyThePathItself(String more) {
+    void rejectsOtherPaths(String more) {
         assertFailure(webhook.post(POOLS + more, good()), 404, "is validated at " + POOLS);
     }
 
@@ -111,12 +111,12 @@ class BadRequestsTest {
                 "{\"kind\": \"AdmissionReview\", \"apiVersion\": \"admission.k8s.io/v1\"}|request is missing",
                 "{\"kind\": \"AdmissionReview\", \"apiVersion\": \"admission.k8s.io/v1\", \"request\": 1}|request has the wrong type (line 1, column 77); expected an object",
             })
-    void bodiesThatAreNoReview(String body, String message) {
+    void rejectsBodiesThatAreNotAdmissionReviews(String body, String message) {
         assertFailure(webhook.post(POOLS, body), 400, message);
     }
 
     @Test
-    void bodiesThatAreNotText() {
+    void rejectsBinaryBodies() {
         assertFailure(
                 webhook.send(json().POST(BodyPublishers.ofByteArray(new byte[] {(byte) 0xff, 0, (byte) 0xfe, 7}))),
                 400,
@@ -152,7 +152,7 @@ class BadRequestsTest {
                 "object|{\"kind\": \"IPAddressPool\", \"metadata\": {}, \"spec\": {\"autoAssign\": \"maybe\"}}|request.object.spec.autoAssign has the wrong type",
                 "object|{\"kind\": \"IPAddressPool\", \"metadata\": {}, \"spec\": {\"serviceAllocation\": {\"priority\": \"high\"}}}|request.object.spec.serviceAllocation.priority has the wrong type",
             })
-    void fieldsOfTheRequest(String field, String value, String message) {
+    void namesInvalidRequestFields(String field, String value, String message) {
         Map<String, Object> request = request();
         request.put(field, Webhook.json(value));
         assertFailure(webhook.post(POOLS, Webhook.text(Webhook.review(request))), 400, message);
@@ -169,7 +169,7 @@ class BadRequestsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void fourMebibytesAreTooMuch(boolean chunked) {
+    void rejectsABodyOfFourMebibytes(boolean chunked) {
         Map<String, Object> request = request();
         request.put("padding", "x".repeat(4 << 20));
         assertFailure(
@@ -188,7 +188,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void tooManyValuesAreGivenUp() {
+    void rejectsABodyWithTooManyValues() {
         Map<String, Object> request = request();
         request.put(
                 "object",
@@ -202,7 +202,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void theAnswerRepeatsTheUid() {
+    void responseRepeatsTheUid() {
         Map<String, Object> request = request();
         request.put("uid", "0f6c \u00fc\ud83d\ude00");
         String body = webhook.post(POOLS, Webhook.text(Webhook.review(request))).body();
@@ -246,8 +246,8 @@ class BadRequestsTest {
                             to(POOLS).method(method, BodyPublishers.noBody()).build(),
                             HttpResponse.BodyHandlers.discarding())
                     .statusCode();
-        } catch (IOException | InterruptedException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

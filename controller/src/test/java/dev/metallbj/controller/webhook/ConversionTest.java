@@ -58,7 +58,7 @@ class ConversionTest {
     }
 
     @Test
-    void nothingToConvertIsConverted() throws Exception {
+    void convertsAnEmptyList() throws Exception {
         JsonNode answer = JSON.readTree(post(review("apiextensions.k8s.io/v1", "metallb.io/v1beta1", ""))
                 .body());
         assertEquals("Success", answer.at("/response/result/status").asText());
@@ -74,7 +74,7 @@ class ConversionTest {
                 "metallb.io/v1beta1|{\"apiVersion\": \"metallb.io/v1beta1\", \"kind\": \"AddressPool\"}|kind is \"AddressPool\"",
                 "metallb.io/v1beta1|null|kind is \"\"",
             })
-    void whatIsNotConvertedIsNamed(String desired, String object, String message) throws Exception {
+    void failureNamesTheUnsupportedKindOrVersion(String desired, String object, String message) throws Exception {
         HttpResponse<String> response = post(review("apiextensions.k8s.io/v1", desired, object));
         assertEquals(200, response.statusCode());
         JsonNode answer = JSON.readTree(response.body()).get("response");
@@ -96,7 +96,7 @@ class ConversionTest {
                 "{\"kind\": \"ConversionReview\", \"apiVersion\": \"apiextensions.k8s.io/v1\"}|request is missing",
                 "{\"kind\": \"ConversionReview\", \"apiVersion\": \"apiextensions.k8s.io/v1\", \"request\": {}}|request.uid is missing",
             })
-    void bodiesThatAreNoReview(String body, String message) throws Exception {
+    void rejectsBodiesThatAreNotConversionReviews(String body, String message) throws Exception {
         HttpResponse<String> response = post(body);
         assertEquals(400, response.statusCode());
         assertTrue(JSON.readTree(response.body()).get("message").asText().startsWith(message), response::body);

@@ -66,8 +66,8 @@ final class Webhook implements AutoCloseable {
         Admission admission = new Admission(new Stored(), SYSTEM, lbClass, () -> services, () -> nodes);
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
-        } catch (IOException failed) {
-            throw new IllegalStateException("no port", failed);
+        } catch (IOException e) {
+            throw new IllegalStateException("no port", e);
         }
         admission.handlers().forEach(server::createContext);
         server.start();
@@ -256,8 +256,8 @@ final class Webhook implements AutoCloseable {
     static String text(Object value) {
         try {
             return JSON.writeValueAsString(value);
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -275,11 +275,11 @@ final class Webhook implements AutoCloseable {
         try {
             HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return read(answer);
-        } catch (IOException failed) {
-            throw new IllegalStateException(failed);
-        } catch (InterruptedException stopped) {
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(stopped);
+            throw new IllegalStateException(e);
         }
     }
 

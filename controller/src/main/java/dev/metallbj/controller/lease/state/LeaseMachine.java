@@ -14,25 +14,25 @@ import java.util.OptionalLong;
 public final class LeaseMachine {
 
     /** A conflict means that others write too; who looks again at once has seen it. After more of them it is paced. */
-    private static final int CONFLICTS_AT_ONCE = 3;
+    private static final int MAX_IMMEDIATE_RETRIES = 3;
 
     private final String identity;
     private final LeaseSettings settings;
 
-    private Optional<SeenLease> lease = Optional.empty();
+    private Optional<ObservedLease> lease = Optional.empty();
     // Of what is known, the deletion of the Lease included.
     private String version = "";
     // Whether what is known may be built upon; otherwise the Lease is read first.
-    private boolean current;
-    private long heard;
+    private boolean upToDate;
+    private long observedAt;
     // The last record of another holder, and when it may be replaced. Both outlive the Lease, because its holder does.
-    private Optional<LeaseRecord> foreign = Optional.empty();
+    private Optional<LeaseRecord> foreignRecord = Optional.empty();
     private OptionalLong blockedUntil = OptionalLong.empty();
 
-    private boolean underWay;
-    private long started;
+    private boolean requestInFlight;
+    private long requestStartedAt;
     private boolean noticedSinceStart;
-    private long earliest;
+    private long nextRequestAt;
     private int conflicts;
 
     private boolean leading;
@@ -48,28 +48,28 @@ public final class LeaseMachine {
     public LeaseMachine(String identity, LeaseSettings settings, long now) {
         this.identity = identity;
         this.settings = settings;
-        this.heard = now;
-        this.earliest = now;
+        this.observedAt = now;
+        this.nextRequestAt = now;
     }
 
     /** What to do now. A request is returned once, and no other one before it was answered. */
     public Step next(long now) {
         expire(now);
-        if (steppedDown || underWay) {
+        if (steppedDown || requestInFlight) {
             return pause(now, Long.MAX_VALUE);
         }
         boolean mayTake = leading || blockedUntil.isEmpty() || reached(blockedUntil.getAsLong(), now);
-        long due = current && !mayTake
-                ? Math.min(heard + settings.retryPeriod().toNanos() - now, blockedUntil.getAsLong() - now)
+        long due = upToDate && !mayTake
+                ? Math.min(observedAt + settings.retryPeriod().toNanos() - now, blockedUntil.getAsLong() - now)
                 : 0;
-        due = Math.max(due, earliest - now);
+        due = Math.max(due, nextRequestAt - now);
         if (due > 0) {
             return pause(now, due);
         }
-        underWay = true;
-        started = now;
+        requestInFlight = true;
+        requestStartedAt = now;
         noticedSinceStart = false;
-        return current && mayTake ? new Step.Write(lease) : new Step.Read();
+        return upToDate && mayTake ? new Step.Write(lease) : new Step.Read();
     }
 
     /** Whether this replica leads, at the time of the last call that had one. */
@@ -83,8 +83,8 @@ public final class LeaseMachine {
     }
 
     /** Whether an answer is waited for. */
-    public boolean isUnderWay() {
-        return underWay;
+    public boolean isRequestInFlight() {
+        return requestInFlight;
     }
 
     /** The start of the request by which the Lease was renewed last. Meaningful while it leads. */
@@ -93,7 +93,7 @@ public final class LeaseMachine {
     }
 
     /** Whether there is a Lease, whoever holds it, as far as is known. */
-    public boolean knowsALease() {
+    public boolean leaseExists() {
         return lease.isPresent();
     }
 
@@ -103,38 +103,38 @@ public final class LeaseMachine {
                 .filter(holder -> !holder.isEmpty() && !holder.equals(identity));
     }
 
-    /** What {@link SeenLease#lastWrite} said last. */
+    /** What {@link ObservedLease#lastWrite} said last. */
     public Optional<String> lastWrite() {
-        return lease.flatMap(SeenLease::lastWrite);
+        return lease.flatMap(ObservedLease::lastWrite);
     }
 
     /** The Lease was read. */
-    public void read(Optional<SeenLease> answer, long now) {
-        underWay = false;
+    public void read(Optional<ObservedLease> response, long now) {
+        requestInFlight = false;
         if (!noticedSinceStart) { // otherwise the answer may be the older one of the two
-            version = answer.map(SeenLease::resourceVersion).orElse(version);
-            see(answer, now);
+            version = response.map(ObservedLease::resourceVersion).orElse(version);
+            observe(response, now);
         }
-        if (conflicts <= CONFLICTS_AT_ONCE) {
-            earliest = now;
+        if (conflicts <= MAX_IMMEDIATE_RETRIES) {
+            nextRequestAt = now;
         }
         expire(now);
     }
 
     /** The Lease was written, and is ours unless the answer took too long. */
-    public void written(SeenLease answer, long now) {
-        underWay = false;
+    public void written(ObservedLease response, long now) {
+        requestInFlight = false;
         expire(now);
-        earliest = started + settings.retryPeriod().toNanos();
+        nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         if (noticedSinceStart
-                && SeenLease.isNewer(version, answer.resourceVersion()).orElse(true)) {
-            current = false; // changed since by somebody else, or not comparable
+                && ObservedLease.isNewer(version, response.resourceVersion()).orElse(true)) {
+            upToDate = false; // changed since by somebody else, or not comparable
             return;
         }
         conflicts = 0;
-        version = answer.resourceVersion();
-        see(Optional.of(answer), now);
-        renewed = started;
+        version = response.resourceVersion();
+        observe(Optional.of(response), now);
+        renewed = requestStartedAt;
         if (!leading && !steppedDown) {
             leading = true;
             term++;
@@ -144,26 +144,26 @@ public final class LeaseMachine {
 
     /** The Lease is not what the request was to replace (409), or is gone (404), or exists already. */
     public void conflict(long now) {
-        underWay = false;
-        current = noticedSinceStart;
+        requestInFlight = false;
+        upToDate = noticedSinceStart;
         conflicts++;
-        earliest = conflicts <= CONFLICTS_AT_ONCE
+        nextRequestAt = conflicts <= MAX_IMMEDIATE_RETRIES
                 ? now
-                : started + settings.retryPeriod().toNanos();
+                : requestStartedAt + settings.retryPeriod().toNanos();
         expire(now);
     }
 
     /** A request had no answer, or one that does not help. Whether it was carried out is unknown: the next one finds out. */
     public void failed(long now) {
-        underWay = false;
-        earliest = started + settings.retryPeriod().toNanos();
+        requestInFlight = false;
+        nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         expire(now);
     }
 
     /** The watch shows a state of the Lease; older ones than known are ignored. */
-    public void noticed(SeenLease news, long now) {
-        if (isNews(news.resourceVersion())) {
-            see(Optional.of(news), now);
+    public void noticed(ObservedLease update, long now) {
+        if (acceptVersion(update.resourceVersion())) {
+            observe(Optional.of(update), now);
         }
     }
 
@@ -173,9 +173,9 @@ public final class LeaseMachine {
      * @param resourceVersion of the deletion
      */
     public void vanished(String resourceVersion, long now) {
-        if (isNews(resourceVersion)) {
-            see(Optional.empty(), now);
-            earliest = leading ? now : earliest;
+        if (acceptVersion(resourceVersion)) {
+            observe(Optional.empty(), now);
+            nextRequestAt = leading ? now : nextRequestAt;
         }
     }
 
@@ -186,14 +186,15 @@ public final class LeaseMachine {
     }
 
     /** What to release: the Lease, if it is ours as far as is known. */
-    public Optional<SeenLease> ours() {
+    public Optional<ObservedLease> ours() {
         return lease.filter(seen -> seen.record().holder().equals(identity));
     }
 
-    private boolean isNews(String resourceVersion) {
-        Optional<Boolean> newer = version.isEmpty() ? Optional.of(true) : SeenLease.isNewer(resourceVersion, version);
+    private boolean acceptVersion(String resourceVersion) {
+        Optional<Boolean> newer =
+                version.isEmpty() ? Optional.of(true) : ObservedLease.isNewer(resourceVersion, version);
         if (newer.isEmpty()) {
-            current = false;
+            upToDate = false;
         }
         if (!newer.orElse(false)) {
             return false;
@@ -203,11 +204,11 @@ public final class LeaseMachine {
         return true;
     }
 
-    private void see(Optional<SeenLease> seen, long now) {
+    private void observe(Optional<ObservedLease> seen, long now) {
         boolean disappeared = lease.isPresent() && seen.isEmpty();
         lease = seen;
-        current = true;
-        heard = now;
+        upToDate = true;
+        observedAt = now;
         if (seen.isEmpty()) {
             if (disappeared && !leading) {
                 // Whoever deletes a Lease does not end its holder, and that may be one that was never seen here.
@@ -223,10 +224,10 @@ public final class LeaseMachine {
         leading = false;
         if (record.holder().isEmpty()) {
             blockedUntil = OptionalLong.empty();
-        } else if (!foreign.equals(Optional.of(record)) || blockedUntil.isEmpty()) {
+        } else if (!foreignRecord.equals(Optional.of(record)) || blockedUntil.isEmpty()) {
             blockedUntil = OptionalLong.of(now + duration(record).toNanos());
         }
-        foreign = Optional.of(record);
+        foreignRecord = Optional.of(record);
     }
 
     private Duration duration(LeaseRecord record) {
@@ -234,7 +235,7 @@ public final class LeaseMachine {
             return settings.duration();
         }
         Duration written = Duration.ofSeconds(record.durationSeconds());
-        return written.compareTo(LeaseSettings.LONGEST) < 0 ? written : LeaseSettings.LONGEST;
+        return written.compareTo(LeaseSettings.MAX_DURATION) < 0 ? written : LeaseSettings.MAX_DURATION;
     }
 
     private void expire(long now) {
@@ -244,8 +245,8 @@ public final class LeaseMachine {
     }
 
     private Step pause(long now, long nanos) {
-        long most = leading ? renewed + settings.renewDeadline().toNanos() - now : Long.MAX_VALUE;
-        return new Step.Wait(Math.min(nanos, most));
+        long untilDeadline = leading ? renewed + settings.renewDeadline().toNanos() - now : Long.MAX_VALUE;
+        return new Step.Wait(Math.min(nanos, untilDeadline));
     }
 
     private static boolean reached(long time, long now) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The times of leader election. The more they differ, the more delay is survived; the smaller they are, the sooner a dead leader is replaced.
  *
- * @param duration how long a leader that is not heard of any more is waited for, at most {@link #LONGEST}; written into the Lease, rounded up to
+ * @param duration how long a leader that is not heard of any more is waited for, at most {@link #MAX_DURATION}; written into the Lease, rounded up to
  *     seconds
  * @param renewDeadline how long after a renewal a leader may write, by its own clock
  * @param retryPeriod from one renewal to the next, and from one look at the Lease to the next
@@ -13,13 +13,13 @@ import java.time.Duration;
 public record LeaseSettings(Duration duration, Duration renewDeadline, Duration retryPeriod) {
 
     /** Somebody's slip of the pen must not keep all replicas from leading for days. */
-    public static final Duration LONGEST = Duration.ofHours(1);
+    public static final Duration MAX_DURATION = Duration.ofHours(1);
 
     /** Less cannot be kept on a busy machine. */
-    private static final Duration APART = Duration.ofMillis(100);
+    private static final Duration MIN_DIFFERENCE = Duration.ofMillis(100);
 
     /** The most that {@link #writeLimit} allows, however long the Lease lasts. */
-    private static final Duration LONGEST_WRITE = Duration.ofMillis(3500);
+    private static final Duration MAX_WRITE_TIMEOUT = Duration.ofMillis(3500);
 
     /** As all of Kubernetes' own programs have them. */
     public static final LeaseSettings DEFAULT =
@@ -35,14 +35,14 @@ public record LeaseSettings(Duration duration, Duration renewDeadline, Duration 
 
     /** Whether these can be used together: one above the other, and above 0, each by 100 ms or more. */
     public static boolean fit(Duration duration, Duration renewDeadline, Duration retryPeriod) {
-        return isApart(LONGEST.plus(APART), duration)
+        return isApart(MAX_DURATION.plus(MIN_DIFFERENCE), duration)
                 && isApart(duration, renewDeadline)
                 && isApart(renewDeadline, retryPeriod)
                 && isApart(retryPeriod, Duration.ZERO);
     }
 
     private static boolean isApart(Duration more, Duration less) {
-        return more.minus(less).compareTo(APART) >= 0;
+        return more.minus(less).compareTo(MIN_DIFFERENCE) >= 0;
     }
 
     /**
@@ -50,8 +50,8 @@ public record LeaseSettings(Duration duration, Duration renewDeadline, Duration 
      * ended before another leads; the rest is for clocks that do not run equally fast, and for what the network holds back.
      */
     public Duration writeLimit() {
-        Duration most = duration.minus(renewDeadline).multipliedBy(7).dividedBy(10);
-        return most.compareTo(LONGEST_WRITE) < 0 ? most : LONGEST_WRITE;
+        Duration available = duration.minus(renewDeadline).multipliedBy(7).dividedBy(10);
+        return available.compareTo(MAX_WRITE_TIMEOUT) < 0 ? available : MAX_WRITE_TIMEOUT;
     }
 
     /** The time limit of a request about the Lease itself: when one hangs there is time for a second one before the renew deadline. */

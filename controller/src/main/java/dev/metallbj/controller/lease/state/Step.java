@@ -13,7 +13,7 @@ public sealed interface Step {
      *
      * @param before what is replaced, and only that; empty = it is created
      */
-    record Write(Optional<SeenLease> before) implements Step {}
+    record Write(Optional<ObservedLease> before) implements Step {}
 
     /**
      * Nothing, unless there is news.

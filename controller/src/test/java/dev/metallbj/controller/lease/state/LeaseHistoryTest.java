@@ -1,8 +1,8 @@
 package dev.metallbj.controller.lease.state;
 
-import static dev.metallbj.controller.lease.state.PlayedLease.MILLIS;
-import static dev.metallbj.controller.lease.state.PlayedLease.SECONDS;
-import static dev.metallbj.controller.lease.state.PlayedLease.SETTINGS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.MILLIS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.SECONDS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.SETTINGS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,10 +25,10 @@ class LeaseHistoryTest {
 
     private Optional<String> leader = Optional.empty();
     private int changes;
-    private PlayedLease world = new PlayedLease(0, () -> {});
+    private SimulatedApiServer world = new SimulatedApiServer(0, () -> {});
 
     @Test
-    void neverTwoAtATimeAndInTheEndOne() {
+    void neverElectsTwoLeadersAndEventuallyElectsOne() {
         int total = 0;
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
@@ -42,7 +42,7 @@ class LeaseHistoryTest {
 
     /** Replicas that have seen a leader respect its term, whatever happens when the Lease is deleted; a new one could not know of it. */
     @Test
-    void aLeaseThatIsDeletedMakesNoSecondLeader() {
+    void deletingTheLeaseDoesNotElectASecondLeader() {
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
             for (int deletion = 0; deletion < 3; deletion++) {
@@ -56,11 +56,11 @@ class LeaseHistoryTest {
     }
 
     @Test
-    void aReleasedLeaseIsTakenAtOnceAndWithoutAWatchAtTheNextLook() {
+    void releasedLeaseIsAcquiredImmediatelyOrAtTheNextPollWithoutAWatch() {
         for (long seed = 1; seed <= 50; seed++) {
             begin(seed);
-            PlayedReplica old = world.replicas.stream()
-                    .filter(PlayedReplica::mayWrite)
+            SimulatedReplica old = world.replicas.stream()
+                    .filter(SimulatedReplica::mayWrite)
                     .findFirst()
                     .orElseThrow();
             stop(old);
@@ -74,10 +74,10 @@ class LeaseHistoryTest {
         busyUntil.clear();
         leader = Optional.empty();
         changes = 0;
-        world = new PlayedLease(seed, this::check);
+        world = new SimulatedApiServer(seed, this::check);
         int replicas = seed % 2 == 0 ? 2 : 3;
         for (int i = 0; i < replicas; i++) {
-            new PlayedReplica(world, "controller-" + i);
+            new SimulatedReplica(world, "controller-" + i);
         }
         world.runUntil(10 * SECONDS);
         assertEquals(1, world.licensed(), "seed " + seed + ": who leads at the start");
@@ -88,7 +88,7 @@ class LeaseHistoryTest {
         long end = world.now() + nanos;
         while (world.now() < end) {
             world.runUntil(world.now() + (long) (world.random.nextDouble() * 10 * SECONDS));
-            PlayedReplica one = world.replicas.get(world.random.nextInt(world.replicas.size()));
+            SimulatedReplica one = world.replicas.get(world.random.nextInt(world.replicas.size()));
             int what = world.random.nextInt(10);
             if (what < 4) {
                 one.pause((long) (world.random.nextDouble() * 40 * SECONDS));
@@ -101,14 +101,14 @@ class LeaseHistoryTest {
     }
 
     private void pauseSome() {
-        for (PlayedReplica one : world.replicas) {
+        for (SimulatedReplica one : world.replicas) {
             if (world.random.nextInt(3) == 0) {
                 one.pause((long) (world.random.nextDouble() * 40 * SECONDS));
             }
         }
     }
 
-    private void endOrBegin(PlayedReplica one, int what) {
+    private void endOrBegin(SimulatedReplica one, int what) {
         if (!one.isRunning()) {
             String name = what < 8 ? one.identity() : one.identity() + "'";
             one.restart(name);
@@ -119,7 +119,7 @@ class LeaseHistoryTest {
         }
     }
 
-    private void stop(PlayedReplica one) {
+    private void stop(SimulatedReplica one) {
         one.stop();
         // It waited for its writes before it released.
         busyUntil.put(one.identity(), world.now());
@@ -136,8 +136,8 @@ class LeaseHistoryTest {
 
     private void check() {
         assertTrue(world.licensed() <= 1, () -> world.licensed() + " leaders at " + world.now());
-        Optional<PlayedReplica> writer =
-                world.replicas.stream().filter(PlayedReplica::mayWrite).findFirst();
+        Optional<SimulatedReplica> writer =
+                world.replicas.stream().filter(SimulatedReplica::mayWrite).findFirst();
         if (writer.isEmpty()) {
             return;
         }

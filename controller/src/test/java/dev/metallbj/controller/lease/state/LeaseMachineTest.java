@@ -22,7 +22,7 @@ class LeaseMachineTest {
     private final LeaseMachine machine = new LeaseMachine(US, SETTINGS, at(0));
 
     @Test
-    void withoutALeaseOneIsMadeAtOnce() {
+    void createsAMissingLeaseImmediately() {
         reads(0);
         machine.read(Optional.empty(), at(5));
         assertEquals(new Step.Write(Optional.empty()), machine.next(at(5)));
@@ -35,7 +35,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLeaderRenewsEveryRetryPeriodAndReplacesExactlyWhatItKnows() {
+    void leaderRenewsEveryRetryPeriodWithTheObservedVersion() {
         lead(0);
         assertEquals(new Step.Write(seen(10, ours("t1"))), machine.next(at(2000)));
         machine.written(seen(11, ours("t2")).orElseThrow(), at(2100));
@@ -44,7 +44,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aForeignLeaseIsWaitedForUntilItsWholeDurationWasSeenToPass() {
+    void waitsAFullDurationAfterObservingAnotherHolder() {
         reads(0);
         machine.read(seen(10, others("t1")), at(100));
         assertEquals(Optional.of(OTHER), machine.otherHolder());
@@ -59,7 +59,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void theDurationIsTheOneInTheLease() {
+    void usesTheDurationStoredInTheLease() {
         reads(0);
         machine.read(seen(10, new LeaseRecord(OTHER, 1, "t", "t", 0)), at(100));
         waits(100, 1000);
@@ -75,7 +75,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void theOwnLeaseIsTakenBackAtOnce() {
+    void reacquiresItsOwnLeaseImmediately() {
         reads(0);
         machine.read(seen(10, ours("t1")), at(1));
         assertFalse(machine.leads(), "not before it was renewed");
@@ -83,7 +83,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLeaderThatCannotRenewStepsDownAtTheDeadlineAndComesBackByItself() {
+    void leaderStepsDownAtTheRenewDeadlineAndRecoversAutomatically() {
         lead(0);
         for (long time = 2000; time < 10000; time += 2000) {
             assertInstanceOf(Step.Write.class, machine.next(at(time)));
@@ -101,7 +101,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void theLicenceRunsFromTheBeginOfTheRequest() {
+    void writePermitStartsWhenTheRequestIsSent() {
         lead(0);
         assertInstanceOf(Step.Write.class, machine.next(at(2000)));
         machine.written(seen(11, ours("t2")).orElseThrow(), at(12500));
@@ -119,7 +119,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void whoFindsAnotherHolderStepsDown() {
+    void leaderStepsDownWhenItObservesAnotherHolder() {
         lead(0);
         machine.noticed(seen(11, others("t2")).orElseThrow(), at(500));
         assertFalse(machine.leads());
@@ -127,7 +127,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLateNewsOfWhatWasBeforeChangesNothing() {
+    void ignoresStaleWatchEvents() {
         lead(0);
         machine.noticed(seen(9, others("t0")).orElseThrow(), at(500));
         machine.vanished("8", at(500));
@@ -135,7 +135,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void afterAConflictTheLeaseIsReadAtOnceAndStillOursRenewed() {
+    void rereadsAndRenewsItsLeaseAfterAConflict() {
         lead(0);
         assertInstanceOf(Step.Write.class, machine.next(at(2000)));
         machine.conflict(at(2010));
@@ -146,7 +146,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void conflictsWithoutEndArePaced() {
+    void repeatedConflictsAreRateLimited() {
         lead(0);
         long now = 2000;
         int requests = 0;
@@ -163,7 +163,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aLeaseDeletedUnderTheLeaderIsMadeAgainAtOnce() {
+    void leaderRecreatesADeletedLeaseImmediately() {
         lead(0);
         machine.vanished("12", at(700));
         assertTrue(machine.leads());
@@ -182,7 +182,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void aBrokenLeaseIsWaitedForAsLongAsAnyOther() {
+    void waitsTheConfiguredDurationForAnInvalidLease() {
         for (LeaseRecord broken : List.of(
                 new LeaseRecord(OTHER, 0, "", "", 0),
                 new LeaseRecord(OTHER, -3, "yesterday", "", -1),
@@ -201,15 +201,15 @@ class LeaseMachineTest {
     }
 
     @Test
-    void versionsThatAreNoNumbersMeanReadingAgain() {
+    void rereadsTheLeaseIfResourceVersionsAreNotNumeric() {
         reads(0);
-        machine.read(Optional.of(new SeenLease("abc", others("t1"), Optional.empty())), at(10));
-        machine.noticed(new SeenLease("abd", others("t2"), Optional.empty()), at(20));
+        machine.read(Optional.of(new ObservedLease("abc", others("t1"), Optional.empty())), at(10));
+        machine.noticed(new ObservedLease("abd", others("t2"), Optional.empty()), at(20));
         reads(20);
     }
 
     @Test
-    void whoHasSteppedDownAsksForNothingMore() {
+    void sendsNoRequestsAfterSteppingDown() {
         lead(0);
         machine.next(at(2000));
         machine.stepDown();
@@ -220,7 +220,7 @@ class LeaseMachineTest {
     }
 
     @Test
-    void whatIsWrittenIsClientGos() {
+    void writesTheSameFieldsAsClientGo() {
         LeaseRecord made = LeaseRecord.taken(Optional.empty(), US, SETTINGS, "t1");
         assertEquals(new LeaseRecord(US, 15, "t1", "t1", 0), made);
         LeaseRecord renewed = LeaseRecord.taken(Optional.of(made), US, SETTINGS, "t2");
@@ -247,7 +247,7 @@ class LeaseMachineTest {
         assertEquals(new Step.Read(), machine.next(at(time)));
     }
 
-    private void poll(long time, Optional<SeenLease> answer) {
+    private void poll(long time, Optional<ObservedLease> answer) {
         reads(time);
         machine.read(answer, at(time));
     }
@@ -256,8 +256,8 @@ class LeaseMachineTest {
         assertEquals(new Step.Wait(millis * 1_000_000), machine.next(at(time)));
     }
 
-    private static Optional<SeenLease> seen(long version, LeaseRecord record) {
-        return Optional.of(new SeenLease(Long.toString(version), record, Optional.empty()));
+    private static Optional<ObservedLease> seen(long version, LeaseRecord record) {
+        return Optional.of(new ObservedLease(Long.toString(version), record, Optional.empty()));
     }
 
     private static LeaseRecord ours(String renewed) {

@@ -18,7 +18,8 @@ class LeaseSettingsTest {
         "3000, 2000, 400, 700, 800",
         "300, 200, 100, 70, 50",
     })
-    void requestsEndBeforeTheyCouldDoHarm(long duration, long deadline, long retry, long write, long request) {
+    void requestTimeoutsEndBeforeAnotherReplicaCanLead(
+            long duration, long deadline, long retry, long write, long request) {
         LeaseSettings settings = settings(duration, deadline, retry);
         assertEquals(Duration.ofMillis(write), settings.writeLimit());
         assertEquals(Duration.ofMillis(request), settings.requestLimit());
@@ -29,12 +30,12 @@ class LeaseSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"15000, 15", "14001, 15", "300, 1", "1000, 1", "1001, 2"})
-    void theLeaseNeverSaysLessThanItMeans(long duration, int seconds) {
+    void leaseDurationIsRoundedUp(long duration, int seconds) {
         assertEquals(seconds, settings(duration, 200, 100).seconds());
     }
 
     @Test
-    void whatDoesNotFitIsKnown() {
+    void inconsistentDurationsAreRejected() {
         assertTrue(fits(15000, 10000, 2000));
         assertTrue(fits(3_600_000, 10000, 2000));
         assertFalse(fits(3_600_001, 10000, 2000));

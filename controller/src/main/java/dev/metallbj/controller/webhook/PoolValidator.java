@@ -1,0 +1,202 @@
+package dev.metallbj.controller.webhook;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.service.ServicePlanner;
+import dev.metallbj.controller.webhook.AdmissionRequest.Item;
+import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
+import dev.metallbj.controller.webhook.PoolChangeImpact.LostIps;
+import dev.metallbj.crd.ConfigParser;
+import dev.metallbj.crd.ConfigWarnings;
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.crd.ParsedConfig;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Decides about pools (behaviour 1.1). Refused is what has problems or brings some to a configuration, never one for the problems of others: a
+ * broken configuration must be open to repair, object by object. A change that takes addresses from Services is allowed and warned of; so is every
+ * deletion.
+ *
+ * @param namespace of the operator, whose pools count
+ * @param lbClass the value of {@code --lb-class}
+ * @param services all Services as last seen; called on the port's thread
+ * @param nodes the addresses of nodes, each with the name of one; called on the port's thread
+ */
+record PoolValidator(
+        String namespace,
+        String lbClass,
+        StoredObjects stored,
+        Supplier<? extends Collection<Service>> services,
+        Supplier<Map<IpAddress, String>> nodes)
+        implements Validator<IPAddressPool.Spec> {
+
+    /** Each costs the controller and every speaker some 500 bytes, and more of them than fit into 100 MiB would stop all. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    private static final String GRACE_PERIOD_NOTE =
+            " after " + ServicePlanner.PATIENCE.toSeconds() + " s, unless another pool contains them by then";
+
+    /** Services that are named. */
+    private static final int MAX_LISTED = 10;
+
+    @Override
+    public Decision validate(AdmissionRequest<IPAddressPool.Spec> request) throws UnavailableException {
+        if (request.operation() == Operation.DELETE) {
+            return new Decision.Allowed(deletionWarnings(request));
+        }
+        IPAddressPool pool = resource(request.namespace(), request.object().orElseThrow());
+        if (request.isSpecUnchanged()) {
+            return new Decision.Allowed(List.of());
+        }
+        if (!request.namespace().equals(namespace)) {
+            return new Decision.Denied(Namespaces.refusal(pool.describe(), request.namespace(), namespace));
+        }
+        int entries = pool.getSpec().addresses().size();
+        if (entries > MAX_ENTRIES) {
+            return new Decision.Denied(
+                    pool.describe() + ": spec.addresses has " + entries + " entries; at most " + MAX_ENTRIES
+                            + " are allowed, so combine adjacent addresses into ranges such as 192.0.2.10-192.0.2.20");
+        }
+        return switch (ConfigParser.parse(without(pool, stored.pools()), pool)) {
+            case ParsedConfig.Valid valid -> new Decision.Allowed(warnings(request, pool, valid.config()));
+            case ParsedConfig.Invalid invalid -> validateInInvalidConfig(pool, invalid.problems());
+        };
+    }
+
+    private static Decision validateInInvalidConfig(IPAddressPool pool, List<ConfigProblem> problems) {
+        List<ConfigProblem> own = ProblemFormatter.of(pool.describe(), problems);
+        if (!own.isEmpty()) {
+            return new Decision.Denied(ProblemFormatter.message(own));
+        }
+        List<String> warnings = new ArrayList<>(ConfigWarnings.of(pool));
+        warnings.add(pool.describe() + " will have no effect until this is corrected: "
+                + ProblemFormatter.line(problems.getFirst())
+                + (problems.size() == 1 ? "" : "; and " + (problems.size() - 1) + " more"));
+        return new Decision.Allowed(warnings);
+    }
+
+    private List<String> warnings(AdmissionRequest<IPAddressPool.Spec> request, IPAddressPool pool, Config config)
+            throws UnavailableException {
+        List<String> warnings = new ArrayList<>(ConfigWarnings.of(pool));
+        config.pool(pool.getMetadata().getName())
+                .flatMap(this::nodesIn)
+                .ifPresent(found -> warnings.add(pool.describe() + found));
+        if (request.before().isPresent()) {
+            Optional<Pool> before = parse(resource(namespace, request.before().get()));
+            Optional<Pool> after = config.pool(pool.getMetadata().getName());
+            List<Service> affected = new PoolChangeImpact(before, after).affected(services.get());
+            warnings.addAll(moving(pool.describe() + ": this change removes", "", affected, config));
+        }
+        return warnings;
+    }
+
+    private Optional<String> nodesIn(Pool pool) {
+        Map<IpAddress, String> all = nodes.get();
+        List<IpAddress> inside =
+                all.keySet().stream().filter(pool::contains).sorted().toList();
+        if (inside.isEmpty()) {
+            return Optional.empty();
+        }
+        String named = inside.stream()
+                .limit(MAX_LISTED)
+                .map(address -> address + " of " + all.get(address))
+                .collect(Collectors.joining(", "));
+        String more = inside.size() > MAX_LISTED ? " and " + (inside.size() - MAX_LISTED) + " more" : "";
+        return Optional.of(" contains node addresses: "
+                + named
+                + more
+                + ". They are assigned only on request or when no other IP is free; remove them from"
+                + " spec.addresses");
+    }
+
+    private List<String> deletionWarnings(AdmissionRequest<IPAddressPool.Spec> request) {
+        if (request.before().isEmpty() || !request.namespace().equals(namespace)) {
+            return List.of();
+        }
+        IPAddressPool pool = resource(namespace, request.before().get());
+        List<Service> affected = new PoolChangeImpact(parse(pool), Optional.empty()).affected(services.get());
+        if (affected.isEmpty()) {
+            return List.of();
+        }
+        try {
+            return switch (ConfigParser.parse(without(pool, stored.pools()), List.of())) {
+                case ParsedConfig.Valid valid ->
+                    moving(pool.describe() + ": deleting it removes", GRACE_PERIOD_NOTE, affected, valid.config());
+                case ParsedConfig.Invalid invalid ->
+                    List.of(pool.describe() + ": deleting it will have no effect until this is corrected: "
+                            + ProblemFormatter.line(invalid.problems().getFirst()));
+            };
+        } catch (UnavailableException e) {
+            return List.of(pool.describe()
+                    + ": up to "
+                    + affected.size()
+                    + " Services will lose their IPs; "
+                    + e.explanation());
+        }
+    }
+
+    private List<String> moving(String change, String gracePeriodNote, List<Service> affected, Config config)
+            throws UnavailableException {
+        if (affected.isEmpty()) {
+            return List.of();
+        }
+        List<LostIps> moving = PoolChangeImpact.find(affected, lbClass, config, namespacesFor(config));
+        if (moving.isEmpty()) {
+            return List.of();
+        }
+        List<String> warnings = new ArrayList<>();
+        warnings.add(change
+                + " IPs from "
+                + moving.size()
+                + (moving.size() == 1 ? " Service" : " Services")
+                + gracePeriodNote
+                + "; each Service gets a new IP if one is available");
+        for (LostIps each : moving.subList(0, Math.min(MAX_LISTED, moving.size()))) {
+            warnings.add("Service " + each.service() + " loses "
+                    + each.addresses().stream().map(IpAddress::toString).collect(Collectors.joining(", ")));
+        }
+        if (moving.size() > MAX_LISTED) {
+            warnings.add("and " + (moving.size() - MAX_LISTED) + " more Services");
+        }
+        return warnings;
+    }
+
+    private Map<String, Map<String, String>> namespacesFor(Config config) throws UnavailableException {
+        boolean needed = config.pools().stream()
+                .anyMatch(pool -> pool.serviceAllocation()
+                        .filter(allocation -> !allocation.namespaceSelectors().isEmpty())
+                        .isPresent());
+        return needed ? stored.namespaces() : Map.of();
+    }
+
+    /** Empty when it cannot be used. */
+    static Optional<Pool> parse(IPAddressPool pool) {
+        return ConfigParser.parse(List.of(), pool) instanceof ParsedConfig.Valid valid
+                ? Optional.of(valid.config().pools().getFirst())
+                : Optional.empty();
+    }
+
+    // One of that name is what is replaced. In a CREATE the API server says so itself, and programs rely on its answer.
+    private static List<IPAddressPool> without(IPAddressPool pool, List<IPAddressPool> all) {
+        return all.stream()
+                .filter(other ->
+                        !other.getMetadata().getName().equals(pool.getMetadata().getName()))
+                .toList();
+    }
+
+    private static IPAddressPool resource(String namespace, Item<IPAddressPool.Spec> item) {
+        IPAddressPool pool = new IPAddressPool();
+        Namespaces.describe(pool, namespace, item);
+        item.spec().ifPresent(pool::setSpec);
+        return pool;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.metallbj.controller.webhook;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.webhook.Webhook.Answer;
+import dev.metallbj.crd.bgp.BGPAdvertisement;
+import dev.metallbj.crd.bgp.BGPPeer;
+import dev.metallbj.crd.bgp.Community;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The webhooks for the kinds of BGP, on a real port. Which values are wrong: {@code BgpConfigVectorsTest}. */
+class BgpValidatorTest {
+    private static final String PEER = "{myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, %s}";
+
+    @AutoClose
+    private final Webhook webhook = new Webhook();
+
+    @Test
+    void referencedObjectsNeedNotExistYet() {
+        assertAllowed(webhook.bgp(BGPPeer.class, "a", PEER.formatted("bfdProfile: x, passwordSecret: {name: x}")));
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{communities: [later], peers: [later]}"));
+        assertAllowed(webhook.pool("routed", "{addresses: [198.51.100.0/24]}"));
+    }
+
+    @Test
+    void peersConflictOnlyOnANodeThatBothSelect() {
+        String edge = PEER.formatted("nodeSelectors: [{matchLabels: {role: edge}}]");
+        assertAllowed(webhook.bgp(BGPPeer.class, "a", PEER.formatted("nodeSelectors: [{matchLabels: {rack: a}}]")));
+        webhook.nodeLabels.addAll(
+                List.of(Map.of("rack", "a"), Map.of("role", "edge"), Map.of("rack", "a", "role", "edge")));
+        assertRefused("is also the router of BGPPeer a", webhook.bgp(BGPPeer.class, "b", edge));
+        webhook.nodeLabels.removeLast();
+        assertAllowed(webhook.bgp(BGPPeer.class, "b", edge));
+    }
+
+    @Test
+    void objectConflictsWithOthersButNotWithItself() {
+        webhook.pool("main", "{addresses: [198.51.100.0/24]}");
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{localPref: 1}"));
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{localPref: 2}"));
+        assertRefused(
+                "differs from 2 in BGPAdvertisement a", webhook.bgp(BGPAdvertisement.class, "b", "{localPref: 3}"));
+        assertAllowed(webhook.bgp(Community.class, "a", "{communities: [{name: x, value: '1:1'}]}"));
+        assertAllowed(webhook.bgp(Community.class, "a", "{communities: [{name: x, value: '1:2'}]}"));
+        assertRefused(
+                "already defined in Community metallb-system/a",
+                webhook.bgp(Community.class, "b", "{communities: [{name: x, value: '1:3'}]}"));
+    }
+
+    @Test
+    void disableMpIsWarnedOfAndSkipsNoCheck() {
+        assertRefused(
+                "spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
+        Answer answer = webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true"));
+        assertTrue(answer.warnings().getFirst().contains("is deprecated"), answer::toString);
+    }
+
+    @Test
+    void validatesAnObjectAloneIfOthersCannotBeRead() {
+        webhook.outage = "cannot read the bgppeers";
+        assertRefused("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("holdTime: 1s")));
+        assertEquals(
+                List.of("BGPPeer metallb-system/a was not validated against other objects: " + webhook.outage),
+                webhook.bgp(BGPPeer.class, "a", PEER.formatted("")).warnings());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BGPPeer", "BGPAdvertisement", "Community", "BFDProfile"})
+    void invalidObjectCanStillBeLabelledAndDeleted(String kind) {
+        Map<String, String> refusals =
+                Map.of("shop", "metadata.namespace \"shop\"", Webhook.SYSTEM, "spec must be a map");
+        refusals.forEach((namespace, refusal) -> {
+            Map<String, Object> object = Webhook.object(kind, "x", namespace, "anything");
+            assertRefused(refusal, webhook.review(Webhook.path(kind), kind, object, Optional.empty()));
+            assertAllowed(webhook.review(Webhook.path(kind), kind, object, Optional.of(object)));
+            assertAllowed(webhook.review(Webhook.path(kind), kind, Optional.empty(), Optional.of(object)));
+        });
+    }
+
+    private static void assertAllowed(Answer answer) {
+        assertTrue(answer.allowed() && answer.warnings().isEmpty(), answer::toString);
+    }
+
+    private static void assertRefused(String words, Answer answer) {
+        assertTrue(answer.code() == 200 && !answer.allowed() && answer.message().contains(words), answer::toString);
+    }
+}
