@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares whom the API server trusts with the certificate that the webhook answers with, whoever keeps them. Requests are made on the calling thread. */
+/**
+ * Checks that the webhook configuration trusts the CA in the certificate Secret, regardless of what manages them.
+ * Requests block the calling thread.
+ */
 public final class AuthorityCheck {
     private final KubernetesClient client;
     private final ServiceHost host;
     private final KeySecret secret;
 
     /**
-     * Asks nothing yet.
+     * Creates a check without sending a request.
      *
-     * @param secretName {@code --webhook-secret}
+     * @param secretName the value of {@code --webhook-secret}
      */
     public AuthorityCheck(KubernetesClient client, ServiceHost host, String secretName) {
         this.client = client;
@@ -26,9 +29,9 @@ public final class AuthorityCheck {
     }
 
     /**
-     * Why no call of the API server can succeed; empty when nothing is in its way, or it does not call.
+     * Returns why the API server cannot verify the webhook, or empty if it can or does not call the webhook.
      *
-     * @throws KubernetesClientException when the objects cannot be read
+     * @throws KubernetesClientException if the objects cannot be read
      */
     public Optional<String> problem(Instant now) {
         WebhookConfiguration configuration = client.resources(WebhookConfiguration.class)

@@ -17,18 +17,18 @@ import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The authorities that a {@code caBundle} has to name: those that are required, and beside them those of ours, or of MetalLB's before us, that hold
- * still: another replica may be using one. Foreign certificates are not kept. Immutable; pure.
+ * The desired content of a {@code caBundle}: the required CAs, and any unexpired CA of this controller or MetalLB,
+ * which another replica may still use. Other certificates are dropped. Immutable and pure.
  *
- * @param required in this order, first
- * @param rejected not to be kept, unless required: made here and never used
+ * @param required the CAs that come first, in this order
+ * @param rejected CAs that this process created but never used; they are dropped unless required
  */
 record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
 
-    /** MetalLB's authorities carry it too. */
+    /** MetalLB's CAs have the same organization. */
     static final String ORGANIZATION = "metallb";
 
-    /** What whoever breaks the Secret again and again can make of the bundle. */
+    /** Bounds the bundle's size if the Secret is corrupted repeatedly. */
     private static final int MAX_RETAINED_CAS = 6;
 
     CaBundle {
@@ -37,10 +37,9 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
     }
 
     /**
-     * What has to be written in the place of a bundle.
+     * Returns the bundle to write, or empty if the current one already contains the right CAs.
      *
-     * @param current PEM in base64, as in the object; anything, or empty
-     * @return the same form; empty when it names the right authorities already
+     * @param current the stored bundle as base64-encoded PEM, which may be empty or malformed
      */
     Optional<String> replacement(String current, Instant now) {
         Optional<List<X509Certificate>> found = read(current);
@@ -58,12 +57,12 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
                 Base64.getEncoder().encodeToString(WebhookKeys.pem(wanted).getBytes(UTF_8)));
     }
 
-    /** Whether a bundle names all that are required. */
+    /** Returns whether a bundle contains all required CAs. */
     boolean isIn(String bundle) {
         return read(bundle).filter(found -> found.containsAll(required)).isPresent();
     }
 
-    /** Empty when it is no bundle. */
+    /** Returns empty for a malformed bundle. */
     private static Optional<List<X509Certificate>> read(String bundle) {
         try {
             String pem = new String(Base64.getDecoder().decode(bundle), UTF_8);

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes the authority, and certificates by it. One thread. */
+/** Issues the CA certificate and serving certificates. Not thread-safe. */
 final class CertificateIssuer {
 
-    /** The clocks of the API servers may be behind ours. */
+    /** Certificates are backdated because an API server's clock may be behind. */
     private static final Duration CLOCK_SKEW_ALLOWANCE = Duration.ofHours(1);
 
-    /** Organization as in MetalLB's own, by which {@link CaBundle} knows one of ours. */
+    /** The organization is the same as in MetalLB's CA. {@link CaBundle} uses it to recognize both. */
     private static final X500Principal CA_SUBJECT =
             new X500Principal("O=" + CaBundle.ORGANIZATION + ",CN=metallb-webhook-ca");
 
@@ -31,12 +31,12 @@ final class CertificateIssuer {
         this.lifetimes = lifetimes;
     }
 
-    /** A new CA and a serving certificate by it. */
+    /** Issues a new CA and a serving certificate signed by it. */
     WebhookKeys all(Instant now) throws GeneralSecurityException {
         return serving(authority(now), now);
     }
 
-    /** A new serving certificate by a CA that exists. */
+    /** Issues a new serving certificate signed by an existing CA. */
     WebhookKeys serving(TlsIdentity authority, Instant now) throws GeneralSecurityException {
         X509Certificate issuer = authority.certificate();
         KeyPair pair = CertificateWriter.newKey();
@@ -46,7 +46,7 @@ final class CertificateIssuer {
         extensions.add(CertificateExtensions.names(host.names(), List.of()));
         extensions.addAll(CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(issuer)));
         Content content = new Content(
-                // A host name may be too long for this field, which nobody reads.
+                // The host name may be too long for the common name, which clients ignore.
                 new X500Principal("CN=" + host.service()),
                 pair.getPublic(),
                 now.minus(CLOCK_SKEW_ALLOWANCE),

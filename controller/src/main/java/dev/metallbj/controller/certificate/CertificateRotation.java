@@ -27,15 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the webhook's certificates: makes them, renews them, shares them with other replicas through the Secret, and has the API server trust them.
+ * Issues and renews the webhook's certificates, shares them with other replicas through a Secret, and injects the CA
+ * into the webhook configuration.
  *
- * <p>A thread of its own looks at Secret and webhook configuration whenever one of them has changed, when a certificate is due, and otherwise twice a
- * day; it computes everything anew from both. No call fails meanwhile: a certificate is used only when every API server knows its authority, and an
- * authority stays in the bundles until it expires, because other replicas may use it for longer. Replicas agree through the Secret's resource version:
- * who comes second takes what the first has written.
+ * <p>A dedicated thread reconciles when the Secret or the configuration changes, when a renewal is due, and otherwise
+ * twice a day. Rotation causes no failed calls: a certificate is served only after every API server trusts its CA, and
+ * a CA stays in the bundles until it expires. If replicas race, the Secret's resourceVersion lets one write win, and
+ * the other replicas adopt its keys.
  *
- * <p>Ready means that the port answers with a certificate, and that the configuration names its authority. An API server that goes away later changes
- * nothing about that.
+ * <p>The readiness condition is met when the port serves a certificate whose CA is in the configuration. A later API
+ * server outage does not affect readiness.
  */
 public final class CertificateRotation implements AutoCloseable {
 
@@ -43,7 +44,7 @@ public final class CertificateRotation implements AutoCloseable {
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
-    /** Somebody who overwrites what is written here is not answered faster than this. */
+    /** Limits the write rate if another client keeps overwriting the Secret or the bundles. */
     private static final Duration MIN_RECONCILE_INTERVAL = Duration.ofMillis(100);
 
     private final KeySecret secret;
@@ -57,7 +58,7 @@ public final class CertificateRotation implements AutoCloseable {
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread;
 
-    /** Authorities that were made here and lost the race for the Secret. */
+    /** CAs that this process created but that did not reach the Secret. */
     private final Set<X509Certificate> rejected = new HashSet<>();
 
     private volatile Optional<WebhookKeys> inUse = Optional.empty();
@@ -67,13 +68,13 @@ public final class CertificateRotation implements AutoCloseable {
     private String lastProblem = "";
 
     /**
-     * {@link #start} begins.
+     * Creates an instance that does nothing until {@link #start} is called.
      *
-     * @param client is not closed here
-     * @param host where the API server calls the webhook
-     * @param secretName in the namespace of {@code host}
-     * @param clock of the wall
-     * @param ready reports when the webhook can be called
+     * @param client remains owned by the caller
+     * @param host the Service through which the API server calls the webhook
+     * @param secretName the Secret's name in the namespace of {@code host}
+     * @param clock the wall clock
+     * @param ready the readiness condition, which is met once the webhook can be called
      */
     public CertificateRotation(
             KubernetesClient client,
@@ -98,9 +99,9 @@ public final class CertificateRotation implements AutoCloseable {
     }
 
     /**
-     * Begins; returns at once.
+     * Starts the rotation and returns immediately.
      *
-     * @param openPort the TCP port that answers with {@link #identity}
+     * @param openPort the TCP port that serves {@link #identity}
      */
     public void start(int openPort) {
         port = openPort;
@@ -108,12 +109,12 @@ public final class CertificateRotation implements AutoCloseable {
         thread.start();
     }
 
-    /** What the port answers with now; empty until there is a certificate. Any thread. */
+    /** Returns the certificate and key to serve, or empty until they exist. Thread-safe. */
     public Optional<TlsIdentity> identity() {
         return inUse.map(WebhookKeys::serving);
     }
 
-    /** Stops watching and waits for nothing; the identity stays. */
+    /** Stops without waiting. {@link #identity} remains available. */
     @Override
     public void close() {
         closed = true;
@@ -143,7 +144,7 @@ public final class CertificateRotation implements AutoCloseable {
         }
     }
 
-    /** @return whether all is as it should be; otherwise it has to be tried again */
+    /** Returns false if the reconciliation must be retried. */
     private boolean reconcileOnce() throws InterruptedException {
         String problem;
         try {
@@ -171,7 +172,7 @@ public final class CertificateRotation implements AutoCloseable {
         return false;
     }
 
-    /** @return what the Secret holds now */
+    /** Updates the Secret if necessary and returns the keys that it now holds. */
     private WebhookKeys rotate(KeySecret.Stored stored)
             throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
                     InterruptedException {
@@ -179,8 +180,8 @@ public final class CertificateRotation implements AutoCloseable {
         return switch (RotationStep.decide(stored.data(), inUse, host, lifetimes, now)) {
             case RotationStep.Keep keep -> keep.keys();
             case RotationStep.Restore restore -> write(stored, restore.keys(), restore.problem());
-            // Nothing is in force that could break, and of two replicas that start at once only the first one's
-            // authority gets into the bundles.
+            // No valid certificate is in use, so the Secret can be written first. If two replicas start together, only
+            // the winner's CA then reaches the bundles.
             case RotationStep.IssueAll begin -> write(stored, issuer().all(now), begin.problem());
             case RotationStep.RenewServing renew ->
                 write(
@@ -191,12 +192,12 @@ public final class CertificateRotation implements AutoCloseable {
         };
     }
 
-    /** The new authority is trusted everywhere before anybody can find it in the Secret. */
+    /** Adds the new CA to the bundles before any replica can find it in the Secret. */
     private WebhookKeys renewAll(KeySecret.Stored stored, WebhookKeys old, Instant now)
             throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
                     InterruptedException {
         WebhookKeys next = issuer().all(now);
-        // Until it is in the Secret: other replicas may use that for longer than this one.
+        // The CA counts as rejected only until it is in the Secret, where other replicas may adopt it.
         rejected.add(next.authority().certificate());
         trust(List.of(next, old));
         write(stored, next, "the CA certificate is about to expire");
@@ -222,7 +223,7 @@ public final class CertificateRotation implements AutoCloseable {
         return new CertificateIssuer(host, lifetimes);
     }
 
-    /** Answers with these keys from now on, as soon as the API server trusts them. */
+    /** Switches to these keys as soon as the API server trusts them. */
     private void use(WebhookKeys keys)
             throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException, IOException,
                     InterruptedException {
@@ -241,10 +242,7 @@ public final class CertificateRotation implements AutoCloseable {
         }
     }
 
-    /**
-     * Has the API server trust these authorities. Where that takes a change, and calls are answered already, waits until every API server has seen
-     * it.
-     */
+    /** Adds these CAs to the bundles. During a CA change, waits until every API server has seen the update. */
     private void trust(List<WebhookKeys> keys)
             throws ValidatingWebhookCaInjector.WebhookNotRegisteredException, InterruptedException {
         List<X509Certificate> authorities = keys.stream()
@@ -257,7 +255,7 @@ public final class CertificateRotation implements AutoCloseable {
         }
     }
 
-    /** @return whether something had to be written */
+    /** Returns whether anything was written. */
     private boolean injectBundle(CaBundle wanted) throws ValidatingWebhookCaInjector.WebhookNotRegisteredException {
         boolean written = validatingInjector.ensure(wanted, clock.instant());
         return conversionInjector.ensure(wanted, clock.instant()) || written;
@@ -272,7 +270,6 @@ public final class CertificateRotation implements AutoCloseable {
         return untilDue.compareTo(lifetimes.recheck()) < 0 ? untilDue : lifetimes.recheck();
     }
 
-    /** Once for each problem. */
     private void warnOnce(String problem) {
         if (!closed && !problem.equals(lastProblem)) {
             lastProblem = problem;

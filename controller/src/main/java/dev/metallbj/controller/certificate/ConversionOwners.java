@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who owns, as the API server keeps it in {@code managedFields}, how the objects of a CustomResourceDefinition are converted. That is to be nobody but
- * those who apply the definition: what another one owns, such as a {@code caBundle} that a controller has written, a server-side apply leaves where it
- * is. An apply without the webhook, as of an older chart, would then be refused for the bundle that is left. Pure.
+ * Edits a CRD's {@code managedFields} so that only server-side apply managers own {@code spec.conversion}. An apply
+ * keeps fields that another manager owns, such as a {@code caBundle} that the controller wrote. The API server would
+ * then reject an older chart's CRD, which has no webhook, because of the leftover bundle. Pure.
  */
 final class ConversionOwners {
 
@@ -18,10 +18,10 @@ final class ConversionOwners {
     private ConversionOwners() {}
 
     /**
-     * Takes the conversion from those who own it by an update.
+     * Removes {@code spec.conversion} from the managers whose operation is {@code Update}.
      *
-     * @param managers the entries of {@code managedFields}, as JSON has them
-     * @return the entries as they should be; equal when they are
+     * @param managers the entries of {@code managedFields}, as parsed JSON
+     * @return the corrected entries, which equal the input if no change is needed
      */
     static List<Map<String, Object>> onlyAppliers(List<Map<String, Object>> managers) {
         List<Map<String, Object>> changed = new ArrayList<>();
@@ -30,7 +30,7 @@ final class ConversionOwners {
                     && manager.get("fieldsV1") instanceof Map<?, ?> fields
                     && fields.get(SPEC) instanceof Map<?, ?> spec
                     && spec.containsKey(CONVERSION)) {
-                // Nothing that is empty: it would mean the whole.
+                // Drop empty maps, because an empty map claims the whole field.
                 Map<Object, Object> others = without(fields, SPEC);
                 Map<Object, Object> otherSpec = without(spec, CONVERSION);
                 if (!otherSpec.isEmpty()) {

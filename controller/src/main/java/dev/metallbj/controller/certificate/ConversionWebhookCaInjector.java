@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@code caBundle} with which the API server calls the webhook that converts BGPPeers. Nothing else of their definition is changed, and nothing at
- * all where they are converted without us. An edge, on the thread of {@link CertificateRotation}.
+ * Maintains the {@code caBundle} of the BGPPeer CRD's conversion webhook, if that webhook points to the controller's
+ * Service. Runs on the thread of {@link CertificateRotation}.
  */
 final class ConversionWebhookCaInjector implements AutoCloseable {
 
@@ -33,7 +33,7 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
     private boolean watched;
     private boolean denied;
 
-    /** @param changed is called whenever somebody has changed the definition */
+    /** Calls {@code changed} whenever the CRD changes. */
     ConversionWebhookCaInjector(KubernetesClient client, ServiceHost host, Runnable changed) {
         this.client = client;
         this.host = host;
@@ -42,18 +42,18 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
     }
 
     /**
-     * Makes sure that the bundle is as wanted. A role that does not allow it, as one that was written for an older version, costs one line and the
-     * conversion, no more.
+     * Updates the bundle if it differs from the desired one. If RBAC denies this, as an older version's role does, one
+     * warning is logged and only the conversion is affected.
      *
-     * @return whether something had to be written
-     * @throws KubernetesClientException with code 409 when the definition has changed meanwhile
+     * @return whether anything was written
+     * @throws KubernetesClientException with code 409 after a concurrent change
      */
     boolean ensure(CaBundle wanted, Instant now) {
         try {
             boolean written = write(wanted, now);
             denied = false;
             if (!watched) {
-                // Not before: without the right to it, a watch would complain for ever.
+                // The watch starts only now, because it would log errors forever without the permission.
                 watched = true;
                 watch.start();
             }
@@ -104,7 +104,7 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
         return bundle.isPresent();
     }
 
-    /** Asks for the definition as it is: this program's classes do not know who owns what. */
+    /** Reads the raw CRD, because the model classes omit {@code managedFields}. */
     private void releaseFieldOwnership() {
         String definition = client.raw("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + CRD_NAME);
         if (definition == null) {
@@ -135,7 +135,6 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
         return client.resources(CrdConversion.class).withName(CRD_NAME);
     }
 
-    /** Stops watching. */
     @Override
     public void close() {
         watch.close();

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A CustomResourceDefinition, as far as the webhook goes that converts its objects. For reading; what is written is a patch. */
+/** The conversion webhook settings of a CRD. Read-only; changes are sent as patches. */
 @Group("apiextensions.k8s.io")
 @Version("v1")
 @Kind("CustomResourceDefinition")
@@ -23,12 +23,12 @@ final class CrdConversion extends SlimObject {
 
     private @Nullable Spec spec;
 
-    // Reached by the deserialiser only.
+    // Called only by Jackson.
     public void setSpec(@Nullable Spec spec) {
         this.spec = spec;
     }
 
-    /** How the API server calls the webhook; empty where it converts by itself. */
+    /** Returns how the API server calls the conversion webhook, or empty if the CRD has none. */
     Optional<ClientConfig> converter() {
         return Optional.ofNullable(spec)
                 .map(Spec::conversion)

@@ -15,14 +15,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Secret that holds the webhook's keys, shared with the other replicas. An edge, on the thread of {@link CertificateRotation}. */
+/** Reads and writes the Secret in which the replicas share the webhook's keys. Requests block the caller. */
 final class KeySecret {
 
     /**
-     * The Secret at one moment.
+     * A snapshot of the Secret.
      *
-     * @param resourceVersion empty where there is none
-     * @param data texts by key; what is no base64 is an empty text
+     * @param resourceVersion empty if the Secret does not exist
+     * @param data the decoded values; invalid base64 becomes an empty string
      */
     record Stored(Optional<String> resourceVersion, Map<String, String> data) {}
 
@@ -48,9 +48,9 @@ final class KeySecret {
     }
 
     /**
-     * Writes the keys, unless the Secret has changed since it was read. Other keys in it stay.
+     * Writes the keys and keeps the Secret's other entries.
      *
-     * @throws KubernetesClientException with code 409 when it has
+     * @throws KubernetesClientException with code 409 if the Secret has changed since it was read
      */
     void write(Stored before, WebhookKeys keys) {
         Map<String, String> data = new HashMap<>();

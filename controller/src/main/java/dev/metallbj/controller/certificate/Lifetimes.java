@@ -3,14 +3,15 @@ package dev.metallbj.controller.certificate;
 import java.time.Duration;
 
 /**
- * How long certificates hold, and how long before their end they are replaced. All more than zero.
+ * The validity periods and renewal times of the certificates. All durations are positive.
  *
- * @param authority validity of a CA
- * @param authorityLookAhead a CA with less left than this is replaced, and with it the serving certificate
- * @param serving validity of a serving certificate; it never outlives its CA
- * @param servingLookAhead a serving certificate with less left than this is replaced; not more than {@code authorityLookAhead}
- * @param propagation how long every API server may take to see a changed webhook configuration: a certificate of a new CA is used only after this
- * @param recheck the longest time between two looks at Secret and webhook configuration
+ * @param authority the validity of a CA
+ * @param authorityLookAhead how long before its expiry a CA is replaced, together with the serving certificate
+ * @param serving the validity of a serving certificate, which never outlives its CA
+ * @param servingLookAhead how long before its expiry a serving certificate is replaced; at most {@code
+ *     authorityLookAhead}
+ * @param propagation the time allowed for all API servers to see a new CA before it is used
+ * @param recheck the longest interval between checks of the Secret and the webhook configuration
  */
 public record Lifetimes(
         Duration authority,
@@ -20,7 +21,7 @@ public record Lifetimes(
         Duration propagation,
         Duration recheck) {
 
-    /** Ten years and one year. */
+    /** A CA is valid for ten years, and a serving certificate for one year. */
     public static final Lifetimes DEFAULT = new Lifetimes(
             Duration.ofDays(3650),
             Duration.ofDays(365),
@@ -29,7 +30,7 @@ public record Lifetimes(
             Duration.ofSeconds(5),
             Duration.ofHours(12));
 
-    /** Checks that no certificate is due as soon as it is made. */
+    /** Rejects values with which a new certificate would be due for renewal immediately. */
     public Lifetimes {
         if (servingLookAhead.compareTo(authorityLookAhead) > 0
                 || servingLookAhead.compareTo(serving) >= 0

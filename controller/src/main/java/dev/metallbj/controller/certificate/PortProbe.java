@@ -13,7 +13,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Does what the API server does before each call: a TLS handshake, with trust in one authority and a check of the name. */
+/** Verifies the webhook's port as the API server does: with a TLS handshake that checks the CA and host name. */
 final class PortProbe {
 
     private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
@@ -21,11 +21,11 @@ final class PortProbe {
     private PortProbe() {}
 
     /**
-     * Shakes hands with a port of this machine.
+     * Performs a TLS handshake with a loopback port.
      *
-     * @param authority the only one trusted
-     * @param name that the certificate has to be for
-     * @throws IOException when the port does not answer, or not as the API server wants it
+     * @param authority the only trusted CA
+     * @param name the host name that the certificate must contain
+     * @throws IOException if the connection or the verification fails
      */
     static void check(int port, TlsIdentity authority, String name) throws IOException, GeneralSecurityException {
         try (Socket plain = new Socket()) {

@@ -8,37 +8,29 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What is to be done with the Secret, decided from what is in it. Pure. */
+/** The next action for the certificate Secret, chosen from its content. Pure. */
 sealed interface RotationStep {
 
-    /** The Secret is as it should be. */
+    /** The Secret is valid and no renewal is due. */
     record Keep(WebhookKeys keys) implements RotationStep {}
 
-    /**
-     * The Secret is unusable, and gets back what is in use here.
-     *
-     * @param problem what is wrong with it
-     */
+    /** The Secret is invalid because of {@code problem}, and is restored from the keys in use. */
     record Restore(WebhookKeys keys, String problem) implements RotationStep {}
 
-    /**
-     * The Secret is unusable, and so is what is in use here, if anything is.
-     *
-     * @param problem what is wrong with the Secret
-     */
+    /** The Secret is invalid because of {@code problem}, and this process has no valid keys either. */
     record IssueAll(String problem) implements RotationStep {}
 
-    /** The serving certificate is due, its CA is not. */
+    /** Only the serving certificate is due for renewal. */
     record RenewServing(WebhookKeys old) implements RotationStep {}
 
-    /** The CA is due. */
+    /** The CA is due for renewal. */
     record RenewAll(WebhookKeys old) implements RotationStep {}
 
     /**
-     * Decides.
+     * Chooses the action.
      *
-     * @param data the Secret's, PEM texts; empty where there is no Secret
-     * @param inUse what this process answers with
+     * @param data the Secret's PEM values, or an empty map if it does not exist
+     * @param inUse the keys that this process serves
      */
     static RotationStep decide(
             Map<String, String> data, Optional<WebhookKeys> inUse, ServiceHost host, Lifetimes lifetimes, Instant now) {
@@ -60,7 +52,7 @@ sealed interface RotationStep {
         return new Keep(stored);
     }
 
-    /** The first moment at which one of the certificates is due. */
+    /** Returns when the next renewal is due. */
     static Instant due(WebhookKeys keys, Lifetimes lifetimes) {
         Instant authority = WebhookKeys.end(keys.authority().certificate()).minus(lifetimes.authorityLookAhead());
         Instant serving = WebhookKeys.end(keys.serving().certificate()).minus(lifetimes.servingLookAhead());

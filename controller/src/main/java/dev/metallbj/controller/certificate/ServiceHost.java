@@ -3,19 +3,19 @@ package dev.metallbj.controller.certificate;
 import java.util.List;
 
 /**
- * The Service through which the API server calls the webhook, and the host names that this gives.
+ * The Service through which the API server calls the webhook.
  *
- * @param namespace the operator's
- * @param service {@code --cert-service-name}
+ * @param namespace the controller's namespace
+ * @param service the value of {@code --cert-service-name}
  */
 public record ServiceHost(String namespace, String service) {
 
-    /** The name that the API server checks in the certificate. */
+    /** Returns the host name that the API server verifies in the certificate. */
     public String name() {
         return service + "." + namespace + ".svc";
     }
 
-    /** Every name that a certificate of ours is for, {@link #name} first. */
+    /** Returns all host names for the certificate, starting with {@link #name}. */
     List<String> names() {
         return List.of(name(), name() + ".cluster.local", service + "." + namespace);
     }

@@ -18,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@code caBundle}s of the webhooks that the API server calls through our Service. Nothing else of the webhook configuration is changed. An edge,
- * on the thread of {@link CertificateRotation}.
+ * Maintains the {@code caBundle} of each validating webhook that points to the controller's Service, and changes no
+ * other field. Runs on the thread of {@link CertificateRotation}.
  */
 final class ValidatingWebhookCaInjector {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValidatingWebhookCaInjector.class);
 
-    /** As in MetalLB, whatever the release is called (behaviour 11). */
+    /** The same name as in MetalLB, independent of the Helm release's name (behaviour 11). */
     static final String CONFIGURATION = "metallb-webhook-configuration";
 
     private final KubernetesClient client;
@@ -37,11 +37,11 @@ final class ValidatingWebhookCaInjector {
     }
 
     /**
-     * Makes sure that every bundle is as wanted.
+     * Updates the bundles that differ from the desired one.
      *
-     * @return whether something had to be written
-     * @throws WebhookNotRegisteredException when there is no webhook of ours
-     * @throws KubernetesClientException with code 409 when the configuration has changed meanwhile
+     * @return whether anything was written
+     * @throws WebhookNotRegisteredException if no webhook points to the Service
+     * @throws KubernetesClientException with code 409 after a concurrent change
      */
     boolean ensure(CaBundle wanted, Instant now) throws WebhookNotRegisteredException {
         Resource<WebhookConfiguration> resource =
@@ -58,7 +58,7 @@ final class ValidatingWebhookCaInjector {
                 Map.of("resourceVersion", configuration.getMetadata().getResourceVersion()),
                 "webhooks",
                 changes);
-        // The list's key is the name, so that only the bundles of the webhooks named change.
+        // The merge key is the webhook's name, so the patch changes only these bundles.
         resource.patch(
                 PatchContext.of(PatchType.STRATEGIC_MERGE),
                 client.getKubernetesSerialization().asJson(patch));
@@ -89,7 +89,7 @@ final class ValidatingWebhookCaInjector {
         return changes;
     }
 
-    /** There is one such object in a cluster, so a second installation takes it from the first. */
+    /** A cluster has only one such object, so a second installation takes it over from the first. */
     private static String others(WebhookConfiguration configuration) {
         String others = configuration.getWebhooks().stream()
                 .flatMap(webhook -> webhook.service().stream())
@@ -110,7 +110,7 @@ final class ValidatingWebhookCaInjector {
         return change;
     }
 
-    /** The API server does not know the webhook. */
+    /** The webhook configuration is missing or does not point to this controller. */
     static final class WebhookNotRegisteredException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A ValidatingWebhookConfiguration, as far as certificates go. For reading; what is written is a patch. */
+/** The certificate settings of a ValidatingWebhookConfiguration. Read-only; changes are sent as patches. */
 @Group("admissionregistration.k8s.io")
 @Version("v1")
 @Kind("ValidatingWebhookConfiguration")
@@ -27,32 +27,28 @@ final class WebhookConfiguration extends SlimObject {
         return webhooks;
     }
 
-    // Reached by the deserialiser only, which passes null for what is null.
+    // Called only by Jackson, which passes null for a JSON null.
     public void setWebhooks(@Nullable List<Webhook> webhooks) {
         this.webhooks = webhooks == null ? List.of() : List.copyOf(webhooks);
     }
 
-    /**
-     * One webhook.
-     *
-     * @param name unique in its configuration
-     */
+    /** A webhook, whose name is unique within the configuration. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Webhook(@Nullable String name, @Nullable ClientConfig clientConfig) {
 
-        /** Whether the API server calls it through this Service. */
+        /** Returns whether the API server calls the webhook through this Service. */
         boolean isOf(ServiceHost host) {
             return clientConfig != null && clientConfig.isOf(host);
         }
 
-        /** The Service by which it is called, as {@link ServiceHost} prints one; empty for a URL. */
+        /** Returns the webhook's Service as {@code namespace/name}, or empty if it is called by URL. */
         Optional<String> service() {
             return Optional.ofNullable(clientConfig)
                     .map(ClientConfig::service)
                     .map(called -> called.namespace() + "/" + called.name());
         }
 
-        /** PEM in base64; empty without one. */
+        /** Returns the bundle as base64-encoded PEM, or an empty string. */
         String caBundle() {
             return clientConfig == null ? "" : clientConfig.bundle();
         }
@@ -61,27 +57,24 @@ final class WebhookConfiguration extends SlimObject {
     /**
      * How the API server calls a webhook.
      *
-     * @param service absent where it is called by URL
-     * @param caBundle PEM in base64
+     * @param service null if the webhook is called by URL
+     * @param caBundle base64-encoded PEM
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ClientConfig(
             @Nullable ServiceReference service, @Nullable String caBundle) {
 
-        /** Whether that is through this Service. */
         boolean isOf(ServiceHost host) {
             return service != null
                     && host.namespace().equals(service.namespace())
                     && host.service().equals(service.name());
         }
 
-        /** PEM in base64; empty without one. */
         String bundle() {
             return caBundle == null ? "" : caBundle;
         }
     }
 
-    /** A Service. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ServiceReference(
             @Nullable String namespace, @Nullable String name) {}

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A CA with its key, and a serving certificate with its key that it has signed: the contents of the Secret, under the names that MetalLB's
- * controller uses. Immutable; pure.
+ * The content of the certificate Secret: a CA and a serving certificate signed by it, each with its private key. The
+ * Secret's keys are the same as in MetalLB. Immutable and pure.
  */
 record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
 
@@ -34,14 +34,14 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
 
     private static final String SERVER_AUTHENTICATION = "1.3.6.1.5.5.7.3.1";
 
-    /** The kind of a name in SubjectAlternativeName that is a host name (RFC 5280 section 4.2.1.6). */
+    /** The dNSName type in a SubjectAlternativeName (RFC 5280 section 4.2.1.6). */
     private static final int DNS_NAME = 2;
 
     /**
-     * Reads the Secret and checks that the API server would accept the certificate at this moment.
+     * Parses the Secret and checks that the API server would accept the certificate now.
      *
-     * @param data PEM texts by the keys of the Secret
-     * @throws GeneralSecurityException naming the key of the Secret and what is wrong with it
+     * @param data the Secret's PEM values
+     * @throws GeneralSecurityException with a message that names the Secret's key and its problem
      */
     static WebhookKeys read(Map<String, String> data, ServiceHost host, Instant now) throws GeneralSecurityException {
         WebhookKeys keys = new WebhookKeys(
@@ -59,7 +59,7 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
         return new PemText(key, text);
     }
 
-    /** @throws GeneralSecurityException naming the key of the Secret and what is wrong with it */
+    /** Validates both certificates. The exception's message names the Secret's key and its problem. */
     void check(ServiceHost host, Instant now) throws GeneralSecurityException {
         X509Certificate own = serving.certificate();
         checkTime(CA_CERTIFICATE, authority.certificate(), now);
@@ -113,12 +113,12 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
                         .toList();
     }
 
-    /** When a certificate ceases to hold. */
+    /** Returns when a certificate expires. */
     static Instant end(X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** PEM texts by the keys of the Secret: PKCS #8 for private keys. */
+    /** Returns the Secret's PEM values. Private keys are in PKCS #8. */
     Map<String, String> data() {
         Map<String, String> data = new LinkedHashMap<>();
         data.put(CA_CERTIFICATE, pem(authority.chain()));
@@ -128,7 +128,7 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
         return data;
     }
 
-    /** The certificates one after the other, as PEM. */
+    /** Encodes the certificates as concatenated PEM. */
     static String pem(List<X509Certificate> certificates) {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : certificates) {
@@ -146,7 +146,7 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-    /** Whether both have the same certificates; the same key pair follows from that. */
+    /** Returns whether both have the same certificates, which implies the same key pairs. */
     boolean sameAs(WebhookKeys other) {
         return authority.certificate().equals(other.authority.certificate())
                 && serving.chain().equals(other.serving.chain());

@@ -1,12 +1,9 @@
 /**
- * The certificates by which the API server knows the webhook: an authority (CA) and a serving certificate, kept in a Secret, with the CA written
- * into the webhook configuration.
+ * Issues, renews and adopts the webhook's CA and serving certificate (RFC 5280). They are stored in a Secret, and the
+ * CA is injected into each {@code caBundle}.
  *
- * <p>Owns: making, renewing and taking over certificates; the Secret; the {@code caBundle}s. {@link
- * dev.metallbj.controller.certificate.CertificateRotation} is an edge with a thread of its own; {@link
- * dev.metallbj.controller.certificate.WebhookKeys}, {@link dev.metallbj.controller.certificate.RotationStep} and {@link
- * dev.metallbj.controller.certificate.CaBundle} decide and do no I/O. Must not know what the webhook answers. Source:
- * RFC 5280; Kubernetes API reference v1.34, admissionregistration.k8s.io/v1.
+ * <p>{@link dev.metallbj.controller.certificate.CertificateRotation} does the I/O on a dedicated thread. {@code
+ * WebhookKeys}, {@code RotationStep} and {@code CaBundle} are pure. The package does not depend on the admission logic.
  */
 @NullMarked
 package dev.metallbj.controller.certificate;

@@ -28,36 +28,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what {@link LeaseMachine} says, and tells when a term begins and ends. One thread owns the machine and never waits for the API server;
- * another makes the requests, one at a time. While another replica holds the Lease a watch brings news of it, so that a release is met in
- * milliseconds; without news it is read every retry period. The leader needs no watch: its next renewal fails when somebody else has written.
+ * Runs leader election: carries out the steps of {@link LeaseMachine} and notifies a listener when a term begins or
+ * ends.
+ *
+ * <p>One thread owns the state machine and never waits for the API server. A second thread sends the requests, one at a
+ * time. A standby watches the Lease, so that it notices a release within milliseconds, and reads it after a retry
+ * period without a watch event. The leader needs no watch, because its next renewal fails if another replica has
+ * written the Lease.
  */
 public final class Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
-    /** A turn of the loop at least this often; liveness allows 60 s. */
+    /** The loop runs at least this often. The liveness probe allows 60 s. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
     /**
-     * Which Lease, and who asks for it.
+     * Identifies the Lease and this replica.
      *
-     * @param namespace the operator's
-     * @param name of the Lease
-     * @param identity the Pod's name, so that a container that was restarted in its Pod need not wait for itself
+     * @param namespace the controller's namespace
+     * @param name the Lease's name
+     * @param identity the Pod's name, so that a restarted container does not wait for its own Lease to expire
      */
     public record Names(String namespace, String name, String identity) {}
 
-    /** Is told of terms, on the thread of this class; must not block. */
+    /** Receives the start and end of each term, on the leadership thread. Must not block. */
     public interface Listener {
         /**
-         * This replica leads.
+         * Called when this replica becomes the leader.
          *
-         * @param lastWrite a resource version that the caches should have seen before anything is decided; empty = not known
+         * @param lastWrite a resourceVersion that the caches must reach before the leader allocates IPs, if known
          */
         void begun(Term term, Optional<String> lastWrite);
 
-        /** It does not lead any more, and the licence has ended already. */
+        /** Called when this replica is no longer the leader. The term already rejects writes. */
         void ended(Term term);
     }
 
@@ -77,7 +81,7 @@ public final class Leadership {
     private volatile Optional<Term> term = Optional.empty();
     private volatile boolean closed;
     private volatile Optional<Informers> watch = Optional.empty();
-    // From here on: the loop's thread only. The term that began last, which may be over: what was written in it counts.
+    // The remaining fields belong to the loop's thread. The latest term is kept after it ends, for its last write.
     private Optional<Term> latest = Optional.empty();
     private int termNumber;
     private Optional<String> observedLeader = Optional.empty();
@@ -85,7 +89,7 @@ public final class Leadership {
     private boolean closing;
     private boolean releasing;
 
-    /** Does nothing before {@link #start}. */
+    /** Creates an instance that does nothing until {@link #start} is called. */
     public Leadership(KubernetesClient client, Names names, LeaseSettings settings, Listener listener, Health health) {
         this.names = names;
         this.settings = settings;
@@ -98,7 +102,7 @@ public final class Leadership {
         this.thread = Thread.ofPlatform().daemon().name("leadership").unstarted(this::run);
     }
 
-    /** Begins to ask for the Lease; called when this replica could lead at once, that is with its caches read. Returns at once. */
+    /** Starts to compete for the Lease and returns immediately. Call it once the caches are synced. */
     public synchronized void start() {
         if (closed) {
             return;
@@ -120,18 +124,18 @@ public final class Leadership {
         watch = Optional.empty();
     }
 
-    /** Ends the licence to write at once, and the term soon after; the Lease stays held. Any thread, any number of times. */
+    /** Revokes the write permit now and ends the term soon after, without releasing the Lease. Thread-safe. */
     public void stepDown() {
         term.ifPresent(Term::end);
         inbox.add(machine::stepDown);
     }
 
     /**
-     * Steps down and ends.
+     * Steps down and stops the threads.
      *
-     * @param release whether to give the Lease back, so that another replica takes over at once. Only when no write is under way: otherwise the
-     *     Lease has to run out
-     * @param limit for all of it; after that it goes on in the background, which ends with the process
+     * @param release whether to release the Lease so that another replica takes over immediately. Pass false if a write
+     *     may still be in flight, because the Lease must then expire.
+     * @param limit how long to wait for the shutdown
      */
     public void close(boolean release, Duration limit) throws InterruptedException {
         stepDown();
@@ -202,7 +206,7 @@ public final class Leadership {
         }
     }
 
-    /** @param attempt makes the request and returns what its answer means to the machine */
+    /** Runs an attempt on the request thread. The attempt returns the action that applies its response. */
     private void request(Callable<Runnable> attempt) {
         try {
             requests.execute(() -> inbox.add(outcome(attempt)));
@@ -230,7 +234,7 @@ public final class Leadership {
 
     private void failed(KubernetesClientException failed) {
         int code = failed.getCode();
-        // 404 of a create is about the namespace.
+        // A 404 response to a create means that the namespace is missing, not the Lease.
         boolean gone = code == HttpURLConnection.HTTP_NOT_FOUND && machine.leaseExists();
         if (code == HttpURLConnection.HTTP_CONFLICT || gone) {
             machine.conflict(System.nanoTime());
@@ -249,7 +253,7 @@ public final class Leadership {
         }
     }
 
-    /** Says what has changed since the last turn. */
+    /** Logs changes of leadership, notifies the listener, and starts or stops the watch. */
     private void publishState() {
         if (term.isPresent() && (!machine.leads() || machine.term() != termNumber)) {
             lose(term.get());
@@ -312,7 +316,7 @@ public final class Leadership {
         }
     }
 
-    /** @throws KubernetesClientException when it cannot be done; the Lease runs out then */
+    /** Releases the Lease. If this throws {@link KubernetesClientException}, the Lease expires instead. */
     private void release() {
         for (int attempt = 1; attempt <= 2 && machine.ours().isPresent(); attempt++) {
             ObservedLease ours = machine.ours().get();
@@ -325,7 +329,7 @@ public final class Leadership {
                     throw e;
                 }
             }
-            // A renewal that was given up may have been done all the same.
+            // A renewal that timed out may have succeeded anyway.
             machine.read(api.read(), System.nanoTime());
         }
     }

@@ -13,10 +13,10 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-/** The requests about one Lease: each method makes one, on the calling thread, and ends in time. */
+/** Reads and writes one Lease. Each method sends one request with a timeout, on the calling thread. */
 final class LeaseApi {
 
-    /** The highest resource version of a Service that a leader wrote, so that the next one knows what its own cache must have seen. */
+    /** The highest resourceVersion of a Service that a leader wrote. The next leader's cache must reach it. */
     static final String LAST_WRITE = "metallb.io/last-write";
 
     private final BoundedRequests requests;
@@ -30,9 +30,9 @@ final class LeaseApi {
     }
 
     /**
-     * Empty when there is none.
+     * Returns the Lease if it exists.
      *
-     * @throws KubernetesClientException when it cannot be read
+     * @throws KubernetesClientException if the request fails
      */
     Optional<ObservedLease> read() {
         return requests.make(client -> Optional.ofNullable(client.resources(Lease.class)
@@ -43,12 +43,12 @@ final class LeaseApi {
     }
 
     /**
-     * Replaces exactly what was seen; what others keep in the Lease stays.
+     * Writes the Lease unless it has changed since it was observed. Fields that other clients set are kept.
      *
-     * @param before what is there; empty = nothing, and the Lease is created
-     * @param lastWrite the new value of {@value #LAST_WRITE}; empty = it stays
-     * @return what is there now
-     * @throws KubernetesClientException with code 409 or 404 when something else is there
+     * @param before the observed Lease, or empty to create it
+     * @param lastWrite the new value of {@value #LAST_WRITE}, or empty to keep the value
+     * @return the Lease as stored
+     * @throws KubernetesClientException with code 409 or 404 if the Lease has changed
      */
     ObservedLease write(Optional<ObservedLease> before, LeaseRecord record, Optional<String> lastWrite) {
         Lease lease = new Lease();

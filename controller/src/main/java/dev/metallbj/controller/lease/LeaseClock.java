@@ -6,10 +6,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** Times for people, as a Lease has them: Kubernetes' MicroTime. Each is later than the one before, so that every renewal is seen as one. One thread. */
+/**
+ * Formats the timestamps of a Lease as Kubernetes MicroTime. They increase strictly, so that other replicas notice
+ * every renewal. Not thread-safe.
+ */
 final class LeaseClock {
 
-    // The API server wants exactly six digits.
+    // The API server requires exactly six fractional digits.
     private static final DateTimeFormatter MICRO_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * One uninterrupted time of leading, and the licence to write that goes with it. Every request that changes something which only the leader may
- * change goes through {@link #write}. A term that has ended never comes back: who leads again has another one. Any thread.
+ * One uninterrupted period of leadership, and its write permit. Every write that only the leader may make goes through
+ * {@link #write}. An ended term never resumes; a replica that leads again gets a new one. Thread-safe.
  */
 public final class Term implements Licence {
 
@@ -23,12 +23,12 @@ public final class Term implements Licence {
     private volatile boolean ended;
 
     /**
-     * A term that begins now.
+     * Starts a term.
      *
-     * @param requests that end in time: a write that began with a licence must have ended before another controller may lead
-     * @param writeWindow how long after a renewal writes may begin (the renew deadline)
+     * @param requests sends requests with a timeout, so that a write ends before another replica can become the leader
+     * @param writeWindow how long after a renewal a write may start (the renew deadline)
      * @param nanos a monotonic clock in nanoseconds
-     * @param renewed the start of the request by which the Lease was acquired, on that clock
+     * @param renewed when the request that acquired the Lease was sent, on that clock
      */
     public Term(BoundedRequests requests, Duration writeWindow, LongSupplier nanos, long renewed) {
         this.requests = requests;
@@ -38,55 +38,55 @@ public final class Term implements Licence {
     }
 
     /**
-     * Makes one request that writes, on the calling thread, unless the licence has run out. The licence is looked at directly before the request,
-     * because a process may stand still for minutes between a decision and what comes of it.
+     * Sends one write on the calling thread, unless the permit has expired. The permit is checked immediately before
+     * the request, because a process can be paused for minutes between a decision and its effect.
      *
-     * @param request makes exactly one, with the client that it is given, whose requests have a time limit and are not repeated; carries a resource
-     *     version, so that even a request that the network delays cannot undo what a later leader did
-     * @return what the request returned; empty = not sent
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException as the request
+     * @param request sends exactly one request with the given client, which has a timeout and does not retry. The
+     *     request must carry a resourceVersion, so that it cannot undo a later leader's write if the network delays it.
+     * @return the request's result, or empty if it was not sent
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the request fails
      */
     @Override
     public <T> Optional<T> write(Function<KubernetesClient, T> request) {
         return allowsWrites() ? Optional.of(requests.make(request)) : Optional.empty();
     }
 
-    /** Makes one request that only reads; it has the same time limit and needs no licence. */
+    /** Sends one read request. It has the same timeout as a write but needs no permit. */
     public <T> T read(Function<KubernetesClient, T> request) {
         return requests.make(request);
     }
 
-    /** Whether the Lease was renewed recently enough for a write to begin now. */
+    /** Returns whether the Lease was renewed recently enough for a write to start now. */
     public boolean allowsWrites() {
         return !ended && nanos.getAsLong() - renewed < writeWindow;
     }
 
-    /** Whether it has ended for good. */
+    /** Returns whether the term has ended permanently. */
     public boolean isOver() {
         return ended;
     }
 
-    /** A Service was written; the next leader waits until it sees what this one did last. */
+    /** Records a write to a Service. The next leader waits until its cache contains the latest one. */
     public void wroteService(String resourceVersion) {
         try {
             lastWrite.accumulateAndGet(Long.parseLong(resourceVersion), Math::max);
         } catch (NumberFormatException e) {
-            // Not comparable, so that nobody could wait for it.
+            // The next leader cannot wait for a resourceVersion that it cannot compare.
         }
     }
 
-    /** The highest resource version that {@link #wroteService} was told; empty = none. */
+    /** Returns the highest resourceVersion passed to {@link #wroteService}, if any. */
     Optional<String> lastWrite() {
         long highest = lastWrite.get();
         return highest == 0 ? Optional.empty() : Optional.of(Long.toString(highest));
     }
 
-    /** The Lease was renewed by a request that began at {@code start}. */
+    /** Records a renewal by a request that was sent at {@code start}. */
     void renewed(long start) {
         renewed = start;
     }
 
-    /** No write begins from now on. */
+    /** Rejects all further writes. */
     void end() {
         ended = true;
     }

@@ -17,8 +17,9 @@ import java.util.SortedMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Tells users in the API how the pools are: how full ({@link PoolStatuses}), and whether they can be used at all ({@link ConfigurationReport}). Only
- * the controller that leads does; a standby hears the same and is silent. On the reconciler's thread.
+ * Publishes the usage of each pool ({@link PoolStatuses}) and the validity of the configuration ({@link
+ * ConfigurationReport}). A standby receives the same updates, but only the leader writes. Runs on the reconciler
+ * thread.
  */
 public final class PoolReports implements TermListener, ConfigSource.Observer {
 
@@ -26,10 +27,10 @@ public final class PoolReports implements TermListener, ConfigSource.Observer {
     private final ConfigurationReport configuration;
 
     /**
-     * Outside of a term.
+     * Creates an instance that writes nothing until a term begins.
      *
-     * @param client for a watch; writes go through the term
-     * @param namespace the operator's
+     * @param client used only for a watch, because writes go through the term
+     * @param namespace the controller's namespace
      */
     public PoolReports(KubernetesClient client, ReconcilerThread thread, String namespace) {
         BatchedWrites.Machine machine = new BatchedWrites.Machine(

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the status of each pool at what the allocator counts. A status that somebody cleared or edited differs from that too, and is put right. On
- * the reconciler's thread.
+ * Keeps each pool's status equal to the allocator's counters, and restores a status that a user has edited or cleared.
+ * Runs on the reconciler thread.
  */
 final class PoolStatuses {
 
@@ -20,29 +20,28 @@ final class PoolStatuses {
     private List<IPAddressPool> pools = List.of();
     private Map<String, PoolCounters> counters = Map.of();
 
-    /** Outside of a term. */
     PoolStatuses(BatchedWrites.Machine machine) {
         this.writes = new BatchedWrites("status of a pool", machine, this::pendingWrites);
     }
 
-    /** A term of leadership; nothing is written before something has been counted in it. */
+    /** Starts a term. Nothing is written until {@link #counted} is called in that term. */
     void begin(Term term) {
         writes.begin(term);
     }
 
-    /** What was counted says nothing about the next term. */
+    /** Ends the term and discards the counters, which would be stale in the next one. */
     void end() {
         writes.end();
         counters = Map.of();
     }
 
-    /** These pools exist now, and this is what they show. */
+    /** Updates the pools as they are stored, including their current status. */
     void exist(List<IPAddressPool> pools) {
         this.pools = pools;
         writes.changed();
     }
 
-    /** This is what they should show; a pool that is not in force has no counters and keeps what it shows. */
+    /** Updates the counters. A pool that is not in effect has none and keeps its status. */
     void counted(Map<String, PoolCounters> counters) {
         this.counters = counters;
         writes.changed();
@@ -64,7 +63,7 @@ final class PoolStatuses {
                 counted.assignedIpv4(), counted.assignedIpv6(), counted.availableIpv4(), counted.availableIpv6());
     }
 
-    /** It names all six numbers and so replaces whatever stood there. */
+    /** Sets every field of the status, so it replaces any previous content. */
     private record StatusWrite(IPAddressPool pool, IPAddressPool.Status status) implements BatchedWrites.Write {
         @Override
         public String object() {

@@ -1,9 +1,9 @@
 /**
- * What the controller tells users about the pools: the status of each IPAddressPool, and the ConfigurationState {@code controller}.
+ * Writes the status of each IPAddressPool and the ConfigurationState {@code controller} (behaviour 1).
  *
- * <p>Owns: these two, and when they are written (in rounds, only in a term of leadership, never what is shown already). An edge on the
- * reconciler's thread; requests run on a thread of their own, because that one must not wait. Must not know: why an address was given to whom;
- * that comes as counters. Source: behaviour 1.
+ * <p>Only the leader writes. Writes are batched, and skipped if they would change nothing. The package runs on the
+ * reconciler thread and sends its requests on a separate thread, because the reconciler must not block. It sees only
+ * the allocator's counters.
  */
 @NullMarked
 package dev.metallbj.controller.report;

@@ -16,14 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of rivals, in the log and by an Event on the Deployment, or on the Pod where it has none of its own: of one that is waited for when it is seen
- * first and then now and then; of one that is only installed once. The thread of the look.
+ * Logs conflicting controllers and emits an Event on their Deployment, or on their Pod if they have no Deployment of
+ * their own. A running controller is reported periodically, and one that is only installed is reported once. Runs on
+ * the polling thread.
  */
 final class ConflictReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConflictReporter.class);
 
-    /** Also from one look at Deployments to the next. */
+    /** Also the interval at which Deployments are listed. */
     private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
     private final OtherControllers.Own own;
@@ -40,7 +41,7 @@ final class ConflictReporter {
         this.lister = lister;
     }
 
-    /** @param running which are waited for, with their Pods */
+    /** Reports the running controllers that block allocation, given with their Pods. */
     void podsListed(Map<ConflictingController, ControllerPod> running) {
         long now = System.nanoTime();
         if (running.keySet().equals(awaited)
@@ -70,9 +71,9 @@ final class ConflictReporter {
     }
 
     /**
-     * Pods cannot be looked at, and nobody is waited for.
+     * Reports conflicts from Deployments alone, because Pods cannot be listed.
      *
-     * @return whether there is a rival, by the Deployments
+     * @return whether there is a conflicting Deployment
      */
     boolean podListFailed(KubernetesClientException cause) {
         logListFailure(cause);
@@ -115,7 +116,7 @@ final class ConflictReporter {
         return name.isEmpty() ? "" : own.namespace() + "/" + name;
     }
 
-    /** A role that does not allow it costs one line, no more. */
+    /** Logs only the first failure, because a missing RBAC permission would otherwise fill the log. */
     private void logListFailure(KubernetesClientException cause) {
         if (!listFailureLogged) {
             listFailureLogged = true;

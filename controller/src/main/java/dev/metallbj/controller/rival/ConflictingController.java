@@ -1,20 +1,20 @@
 package dev.metallbj.controller.rival;
 
 /**
- * A controller of MetalLB's that handles the same Services, and what to do about it. Pure.
+ * A MetalLB controller that manages the same Services, and the messages that describe it. Pure.
  *
- * @param pod it runs in; empty = none runs yet
- * @param deployment that makes the Pod; empty = something else does
- * @param version its image's tag; empty = not known
- * @param beingDeleted whether the Pod has been told to end
+ * @param pod its Pod's name, or empty if no Pod runs yet
+ * @param deployment the Deployment that owns the Pod, or empty if there is none
+ * @param version its version, or empty if unknown
+ * @param beingDeleted whether the Pod is terminating
  */
 record ConflictingController(String pod, String deployment, String version, boolean beingDeleted) {
 
     /**
-     * What a person is told.
+     * Describes the conflict and suggests a fix.
      *
-     * @param namespace the operator's
-     * @param own Deployment of this controller; empty = not known
+     * @param namespace this controller's namespace
+     * @param own this controller's Deployment, or empty if unknown
      */
     String message(String namespace, String own) {
         String kubectl = "kubectl -n " + namespace;
@@ -29,7 +29,7 @@ record ConflictingController(String pod, String deployment, String version, bool
                 + fix(kubectl, own);
     }
 
-    /** The same where nobody may look at Pods, so that nobody waits for one. */
+    /** Describes the conflict for the case that Pods cannot be listed, in which allocation continues. */
     String warning(String namespace) {
         return subject()
                 + " is running in this namespace and assigns IPs to the same Services; the two controllers"

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for rivals during one term, and lets this controller decide while there is none: at once, then every minute, and every second while there is
- * one. Each look has a thread that ends with it, and the next one begins later, so that at rest there is none.
+ * Polls for conflicting controllers during one term, and enables IP allocation while there is none. It polls
+ * immediately, then every minute, or every second during a conflict. Each poll runs on a short-lived thread, so an idle
+ * controller needs no thread for it.
  */
 final class ConflictingControllerPoller {
 
@@ -23,10 +24,10 @@ final class ConflictingControllerPoller {
     private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
     private static final Duration CONFLICT_INTERVAL = Duration.ofSeconds(1);
 
-    /** With a role that allows no look at Pods, nobody waits for one. */
+    /** Applies if RBAC denies listing Pods. Allocation then proceeds without the check. */
     private static final Duration FORBIDDEN_INTERVAL = Duration.ofMinutes(10);
 
-    /** An API server that has just given the Lease and fails to list Pods this often in a row will go on so. */
+    /** If the API server granted the Lease but fails this many Pod lists in a row, it is unlikely to recover soon. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final BiConsumer<Duration, Runnable> timer;
@@ -34,15 +35,15 @@ final class ConflictingControllerPoller {
     private final Term term;
     private final ControllerLister lister;
     private final ConflictReporter report;
-    // With this object's lock.
+    // Guarded by this object's lock.
     private boolean allocating;
     private boolean ended;
-    // From here on: the thread of the look.
+    // The remaining fields belong to the polling thread.
     private Optional<String> lastWrite;
     private boolean waiting;
     private int failures;
 
-    /** @param lastWrite as {@link Leadership.Listener#begun} */
+    /** See {@link Leadership.Listener#begun} for {@code lastWrite}. */
     ConflictingControllerPoller(
             OtherControllers.Own own,
             EventRecorder events,
@@ -58,7 +59,7 @@ final class ConflictingControllerPoller {
         this.report = new ConflictReporter(own, events, lister);
     }
 
-    /** Looks now, and again and again until the term is over; returns at once. */
+    /** Starts polling until the term ends, and returns immediately. */
     void start() {
         Thread.ofPlatform().daemon().name("other-controllers").start(() -> {
             if (term.isOver()) {
@@ -68,7 +69,7 @@ final class ConflictingControllerPoller {
             try {
                 pause = poll();
             } catch (RuntimeException e) {
-                // Whatever it is, Services must not wait for it.
+                // An unexpected failure must not block allocation.
                 startAllocating();
                 if (!term.isOver()) {
                     LOG.atError().setCause(e).log("cannot check for conflicting controllers");
@@ -78,13 +79,13 @@ final class ConflictingControllerPoller {
         });
     }
 
-    /** The term is over. */
+    /** Stops allocation permanently, at the end of the term. */
     synchronized void end() {
         stopAllocating();
         ended = true;
     }
 
-    /** @return when to look again */
+    /** Polls once and returns the delay until the next poll. */
     private Duration poll() {
         Pods pods;
         try {
@@ -95,7 +96,7 @@ final class ConflictingControllerPoller {
         }
         if (pods.running().isEmpty()) {
             if (waiting) {
-                // The watch of Services may be behind what that controller wrote last.
+                // The Service cache may not contain the other controller's last writes yet.
                 lastWrite = Optional.of(pods.resourceVersion());
             }
             startAllocating();
@@ -110,7 +111,7 @@ final class ConflictingControllerPoller {
     private Duration podListFailed(KubernetesClientException failed) {
         if (failed.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
             if (isAllocating()) {
-                // The API server is away, and others say so.
+                // The API server is unreachable, which other parts of the controller already log.
                 return IDLE_INTERVAL;
             }
             if (waiting || ++failures < MAX_ATTEMPTS) {

@@ -7,11 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What one container runs, as a Pod and the template of one say it. Pure.
+ * The fields of a container that identify what it runs. Pure.
  *
- * @param name unique in its Pod
- * @param env each with its {@code name}
- * @param ports each with its {@code name}, where it has one
+ * @param env the environment variables, of which only {@code name} is used
+ * @param ports the ports, of which only the optional {@code name} is used
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record ContainerSpec(
@@ -22,7 +21,7 @@ record ContainerSpec(
         List<Map<String, Object>> env,
         List<Map<String, Object>> ports) {
 
-    // The deserialiser passes null for what is absent.
+    // Jackson passes null for absent fields.
     ContainerSpec {
         name = Objects.requireNonNullElse(name, "");
         image = Objects.requireNonNullElse(image, "");
@@ -40,7 +39,10 @@ record ContainerSpec(
         return ports.stream().anyMatch(one -> port.equals(one.get("name")));
     }
 
-    /** The value of a flag, empty without one. Go's flags take one dash or two, and the value behind an equals sign or as the next argument. */
+    /**
+     * Returns a flag's value, or an empty string. As in Go, a flag has one or two dashes, and its value follows an
+     * equals sign or is the next argument.
+     */
     String flag(String flag) {
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(args);
@@ -56,19 +58,19 @@ record ContainerSpec(
         return "";
     }
 
-    /** The image without tag and digest. */
+    /** Returns the image without its tag and digest. */
     String repository() {
         String tagged = image.split("@", 2)[0];
         return tagged.substring(0, tagged.length() - suffix(tagged).length());
     }
 
-    /** The image's tag, empty without one. */
+    /** Returns the image's tag, or an empty string. */
     String tag() {
         String suffix = suffix(image.split("@", 2)[0]);
         return suffix.isEmpty() ? "" : suffix.substring(1);
     }
 
-    /** With its colon; the one of a registry's port is none. */
+    /** Returns the tag with its colon. A colon before the last slash belongs to the registry's port. */
     private static String suffix(String tagged) {
         int colon = tagged.lastIndexOf(':');
         return colon > tagged.lastIndexOf('/') ? tagged.substring(colon) : "";

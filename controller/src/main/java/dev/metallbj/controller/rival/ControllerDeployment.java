@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A Deployment, as far as it matters which program its Pods run. The client's own would bring hundreds of classes along. */
+/** The fields of a Deployment that identify what its Pods run. The fabric8 model would load hundreds of classes. */
 @Group("apps")
 @Version("v1")
 @Kind("Deployment")
@@ -19,14 +19,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @JsonIgnoreProperties(ignoreUnknown = true)
 final class ControllerDeployment extends SlimObject implements Namespaced {
 
-    /**
-     * What is wanted.
-     *
-     * @param replicas one unless said, as in the API
-     */
+    /** The Deployment's spec. As in the API, {@code replicas} defaults to 1. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Spec(Integer replicas, ControllerPod template) {
-        // The deserialiser passes null for what is absent.
+        // Jackson passes null for absent fields.
         Spec {
             replicas = replicas == null ? 1 : replicas;
             template = template == null ? new ControllerPod() : template;

@@ -14,26 +14,23 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Finds MetalLB's controllers in the operator's namespace: each method makes a request or two on the calling thread, which end in time. One thread at a
- * time.
- */
+/** Lists MetalLB's controllers in this controller's namespace. Requests block the caller. Not thread-safe. */
 final class ControllerLister {
 
-    /** As charts label the Pods, whatever else is renamed in them; then as manifests do. No selector can say "or". */
+    /** The label of the charts and that of the plain manifests. A label selector cannot express "or". */
     private static final List<String> LABEL_SELECTORS =
             List.of("app.kubernetes.io/component=controller", "component=controller");
 
     /**
-     * The Pods at one time.
+     * The result of listing the Pods.
      *
-     * @param running those with a rival in them that may be at work
-     * @param anyPending whether another one may soon be
-     * @param resourceVersion what a Pod did that is gone by now has an older one
+     * @param running the conflicting controllers that may be running, with their Pods
+     * @param anyPending whether another conflicting controller may start soon
+     * @param resourceVersion the list's version, which is newer than any write by a Pod that is already gone
      */
     record Pods(Map<ConflictingController, ControllerPod> running, boolean anyPending, String resourceVersion) {}
 
-    /** Makes requests that only read. */
+    /** Sends read-only requests. */
     interface Reader {
         <T> T read(Function<KubernetesClient, T> request);
     }
@@ -41,17 +38,16 @@ final class ControllerLister {
     private final OtherControllers.Own own;
     private final Reader reader;
 
-    /** As of the last look at Pods. */
+    /** Updated each time the Pods are listed. */
     private ControllerMatcher matcher;
 
-    /** @param reader makes the requests */
     ControllerLister(OtherControllers.Own own, Reader reader) {
         this.own = own;
         this.reader = reader;
         this.matcher = new ControllerMatcher(own.lbClass(), Set.of());
     }
 
-    /** @throws KubernetesClientException when they cannot be listed */
+    /** Lists the Pods. Throws {@link KubernetesClientException} if a request fails. */
     Pods pods() {
         Map<String, ControllerPod> pods = new HashMap<>();
         String version = "";
@@ -93,9 +89,9 @@ final class ControllerLister {
     }
 
     /**
-     * Those that make such Pods, whether there is one now or not.
+     * Returns the Deployments of conflicting controllers, whether or not they currently have a Pod.
      *
-     * @throws KubernetesClientException when they cannot be listed
+     * @throws KubernetesClientException if the request fails
      */
     Map<ConflictingController, ControllerDeployment> deployments() {
         Map<ConflictingController, ControllerDeployment> conflicts = new HashMap<>();

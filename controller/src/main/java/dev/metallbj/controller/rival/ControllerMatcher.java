@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells by what a Pod is to run whether that is MetalLB's controller, and one that handles the same Services. Pure.
+ * Determines from a Pod's spec whether it runs a MetalLB controller that manages the same Services. Pure.
  *
- * <p>Name and labels are the same before and after an upgrade of the chart, and images have mirrors. What differs is what this project's Pods have
- * in every version and MetalLB's in none, by its charts and manifests from 0.9 to 0.16: the namespace in the controller's environment, and a port
- * for its probes that has a name. Those Pods know the Lease, and waiting for one would never end.
+ * <p>Names and labels stay the same across a chart upgrade, and images can be mirrored, so neither is enough. Every
+ * version of this project's Pod has the namespace in its environment or a named probe port. MetalLB's charts and
+ * manifests from 0.9 to 0.16 have neither. This project's Pods use the Lease and must not be waited for.
  *
- * @param lbClass {@code --lb-class} of this controller
- * @param ownImages of this controller's own Pod, with their tags: who changes no more than the image in MetalLB's manifests has replicas of this
- *     program that look like MetalLB's
+ * @param lbClass this controller's {@code --lb-class}
+ * @param ownImages the images of this controller's Pod, with tags. If a user replaces only the image in MetalLB's
+ *     manifests, the image is all that identifies this controller's replicas.
  */
 record ControllerMatcher(String lbClass, Set<String> ownImages) {
 
@@ -22,14 +22,14 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
     private static final String NAMESPACE_VARIABLE = "METALLB_NAMESPACE";
     private static final String PROBE_PORT = "health";
 
-    /** Only a controller is told its Deployment. */
+    /** Only a controller container has this variable. */
     private static final String DEPLOYMENT_VARIABLE = "METALLB_DEPLOYMENT";
 
     /**
-     * The container that runs it; empty when it is something else, this project's own, one with another class, or one that only checks objects.
+     * Returns the container of a conflicting controller. The result is empty for unrelated Pods, this project's
+     * controller, a controller with another class, and a controller that runs only the webhook.
      *
-     * @param labels of the Pod
-     * @param containers one for each container
+     * @param labels the Pod's labels
      */
     Optional<ContainerSpec> conflictingContainer(Map<String, String> labels, List<ContainerSpec> containers) {
         return controller(labels, containers)
@@ -38,13 +38,13 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
                 .filter(container -> !container.flag("webhook-mode").equals("onlywebhook"));
     }
 
-    /** Empty when it is not known. */
+    /** Returns the controller's version, or an empty string if it is unknown. */
     static String version(Map<String, String> labels, ContainerSpec container) {
         String label = labels.getOrDefault("app.kubernetes.io/version", "");
         return label.isEmpty() ? container.tag() : label;
     }
 
-    /** Of several containers the others are proxies and the like. */
+    /** Picks the controller from a Pod that may also have sidecars, such as proxies. */
     private static Optional<ContainerSpec> controller(Map<String, String> labels, List<ContainerSpec> containers) {
         Optional<ContainerSpec> identified = containers.stream()
                 .filter(container ->
@@ -59,7 +59,7 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
                 .or(() -> containers.stream().findFirst());
     }
 
-    /** As MetalLB's chart labels its Pods, and ours; then as its manifests do. */
+    /** Matches the labels of both charts, or those of MetalLB's plain manifests. */
     private static boolean isLabelled(Map<String, String> labels) {
         return "metallb".equals(labels.get("app.kubernetes.io/name"))
                         && "controller".equals(labels.get("app.kubernetes.io/component"))

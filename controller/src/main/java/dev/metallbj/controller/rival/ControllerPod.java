@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A Pod, as far as it matters which program runs in it. */
+/** The fields of a Pod that identify what it runs and whether it is running. */
 @Group("")
 @Version("v1")
 @Kind("Pod")
@@ -22,42 +22,38 @@ import java.util.Objects;
 @JsonIgnoreProperties(ignoreUnknown = true)
 final class ControllerPod extends SlimObject implements Namespaced {
 
-    /** What is wanted. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Spec(List<ContainerSpec> containers) {
-        // The deserialiser passes null for what is absent.
+        // Jackson passes null for absent fields, here and in the records below.
         Spec {
             containers = Objects.requireNonNullElse(containers, List.of());
         }
     }
 
-    /** What the kubelet says. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Status(String phase, List<ContainerStatus> containerStatuses) {
-        // As above.
         Status {
             phase = Objects.requireNonNullElse(phase, "");
             containerStatuses = Objects.requireNonNullElse(containerStatuses, List.of());
         }
     }
 
-    /** @param state one of {@code waiting}, {@code running} and {@code terminated}, with details */
+    /** The {@code state} has one key: {@code waiting}, {@code running} or {@code terminated}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContainerStatus(String name, Map<String, Object> state) {
-        // As above.
         ContainerStatus {
             name = Objects.requireNonNullElse(name, "");
             state = Objects.requireNonNullElse(state, Map.of());
         }
     }
 
-    /** Whether a program may do anything. */
+    /** Whether a container can write to the API, now or later. */
     enum ContainerPhase {
-        /** Its image is being fetched, or no node takes it. */
+        /** The Pod is not scheduled yet, or its image is being pulled. */
         PENDING,
-        /** It runs, or is started again after it ended. */
+        /** The container is running or will be restarted. */
         RUNNING,
-        /** For good. */
+        /** The container will not run again. */
         TERMINATED
     }
 
@@ -84,7 +80,7 @@ final class ControllerPod extends SlimObject implements Namespaced {
         return getMetadata().getDeletionTimestamp() != null;
     }
 
-    /** Of one of the programs in {@code spec.containers}. */
+    /** Returns the phase of one of the containers in {@code spec.containers}. */
     ContainerPhase phaseOf(ContainerSpec container) {
         Map<String, Object> state = status.containerStatuses().stream()
                 .filter(one -> one.name().equals(container.name()))
@@ -100,7 +96,10 @@ final class ControllerPod extends SlimObject implements Namespaced {
         return pending ? ContainerPhase.PENDING : ContainerPhase.RUNNING;
     }
 
-    /** The Deployment that made it; empty when it is of something else. A ReplicaSet is called as its Deployment, and has a hash behind that. */
+    /**
+     * Returns the name of the Pod's Deployment, or an empty string. A ReplicaSet is named after its Deployment,
+     * followed by the Pod template's hash.
+     */
     String deployment() {
         String hash = Objects.requireNonNullElse(getMetadata().getLabels(), Map.<String, String>of())
                 .getOrDefault("pod-template-hash", "");

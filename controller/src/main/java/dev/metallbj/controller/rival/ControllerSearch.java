@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Looks for other controllers whether this one leads or not, for somebody who asks. Requests are made on the calling thread. */
+/** Finds conflicting controllers on demand, on any replica. Requests block the calling thread. */
 public final class ControllerSearch {
     /**
-     * One that handles the same Services.
+     * A controller that manages the same Services.
      *
-     * @param name of its Deployment, or else of its Pod
-     * @param message what it does and what helps, for a person
+     * @param name the name of its Deployment, or of its Pod if it has no Deployment
+     * @param message a description of the conflict, with a suggested fix
      */
     public record Found(String name, String message) {}
 
     private final OtherControllers.Own own;
     private final ControllerLister lister;
 
-    /** Asks nothing yet. */
+    /** Creates a search without sending a request. */
     public ControllerSearch(KubernetesClient client, OtherControllers.Own own) {
         this.own = own;
         this.lister = new ControllerLister(own, new ControllerLister.Reader() {
@@ -33,9 +33,9 @@ public final class ControllerSearch {
     }
 
     /**
-     * Those that are there to stay: one that a rollout replaces goes by itself.
+     * Returns the conflicting controllers, except those that are terminating or that a rollout will replace.
      *
-     * @throws KubernetesClientException when Pods or Deployments cannot be listed
+     * @throws KubernetesClientException if Pods or Deployments cannot be listed
      */
     public List<Found> find() {
         List<Found> found = new ArrayList<>();

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Stands between the Lease and whoever decides about Services: MetalLB's controller knows no Lease, so while a Pod of it runs in the operator's
- * namespace nothing is decided here, and a person is told which Pod is waited for and how it goes away. The Lease is held all the same: this
- * replica is the one that waits, and ready.
+ * Delays a term for the Service reconciler while a MetalLB controller runs in the same namespace, because that
+ * controller does not use the Lease. A log line and an Event name the Pod and explain how to remove it. This replica
+ * keeps the Lease and stays ready while it waits. Thread-safe.
  */
 public final class OtherControllers implements Leadership.Listener {
 
     /**
-     * This controller.
+     * Identifies this controller.
      *
-     * @param namespace the operator's
-     * @param pod it runs in; empty = none
-     * @param deployment {@code --deployment}; empty = not known
-     * @param lbClass {@code --lb-class}
+     * @param namespace the controller's namespace
+     * @param pod its Pod's name, or empty outside a Pod
+     * @param deployment the value of {@code --deployment}, or empty
+     * @param lbClass the value of {@code --lb-class}
      */
     public record Own(String namespace, String pod, String deployment, String lbClass) {}
 
@@ -31,11 +31,11 @@ public final class OtherControllers implements Leadership.Listener {
     private Optional<ConflictingControllerPoller> poller = Optional.empty();
 
     /**
-     * Looks at nothing before a term begins.
+     * Creates an instance that sends no request until a term begins.
      *
-     * @param timer runs a task that does not block once, after a time
-     * @param delegate is told that a term begins when nobody else decides, and that it ends when somebody does, any number of times in a term; on any
-     *     thread, one call at a time. It must not block
+     * @param timer runs a non-blocking task once, after a delay
+     * @param delegate sees the term begin when there is no conflict and end when one appears, possibly several times
+     *     per term. It is called on any thread, one call at a time, and must not block.
      */
     public OtherControllers(
             Own own, EventRecorder events, BiConsumer<Duration, Runnable> timer, Leadership.Listener delegate) {

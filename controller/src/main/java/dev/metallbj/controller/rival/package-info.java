@@ -1,9 +1,9 @@
 /**
- * Other controllers beside this one: MetalLB's, which know no Lease. Nothing is decided while one of them runs in the operator's namespace.
+ * Detection of conflicting MetalLB controllers, which do not use the Lease (behaviour 2 and 11).
  *
- * <p>Owns: whether a term of leadership reaches whoever decides. Each look is a thread of its own that ends. {@link
- * dev.metallbj.controller.rival.ControllerMatcher}, {@link dev.metallbj.controller.rival.ContainerSpec} and {@link
- * dev.metallbj.controller.rival.ConflictingController} are pure. Must not know: Services and pools. Source: behaviour 2 and 11.
+ * <p>This package withholds the leadership term from the Service reconciler while such a controller runs in the same
+ * namespace. Each poll runs on a short-lived thread. {@code ControllerMatcher}, {@code ContainerSpec} and {@code
+ * ConflictingController} are pure. The package does not depend on Services or pools.
  */
 @NullMarked
 package dev.metallbj.controller.rival;

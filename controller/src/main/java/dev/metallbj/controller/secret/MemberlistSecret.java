@@ -25,17 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the Secret unless it exists. Nobody waits for this: it has a thread of its own, tries until the API server lets it, and ends. A Secret
- * that exists is never changed, whatever is in it: the speakers of a running group have read it already.
+ * Creates the gossip key Secret if it does not exist. A background thread retries until it succeeds and then exits. An
+ * existing Secret is never changed, even if it is invalid, because running speakers have already read it.
  */
 public final class MemberlistSecret implements AutoCloseable {
 
     /**
-     * What is made where.
+     * Identifies the Secret and its owner.
      *
-     * @param namespace the operator's
-     * @param secret {@code --ml-secret-name}
-     * @param deployment {@code --deployment}: owns the Secret, which so goes when the installation goes; empty = nobody does
+     * @param namespace the controller's namespace
+     * @param secret the value of {@code --ml-secret-name}
+     * @param deployment the value of {@code --deployment}, or empty. It owns the Secret, so that uninstalling deletes
+     *     the Secret too.
      */
     public record Names(String namespace, String secret, String deployment) {}
 
@@ -44,11 +45,10 @@ public final class MemberlistSecret implements AutoCloseable {
     private static final String KEY = "secretkey";
     private static final int KEY_BYTES = 16;
 
-    // The speakers' Pods wait for the Secret, so at first soon; an API server that is away is asked as often as for all
-    // else.
+    // The first retries come quickly, because the speaker Pods cannot start without the Secret.
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
-    /** Only its metadata is read; the typed Deployment would bring hundreds of classes along. */
+    /** Only the metadata is needed, and the typed Deployment would load hundreds of classes. */
     private static final ResourceDefinitionContext DEPLOYMENTS = new ResourceDefinitionContext.Builder()
             .withGroup("apps")
             .withVersion("v1")
@@ -64,7 +64,7 @@ public final class MemberlistSecret implements AutoCloseable {
     private volatile boolean closed;
     private String lastCause = "";
 
-    /** {@link #start} begins. */
+    /** Creates an instance that does nothing until {@link #start} is called. */
     public MemberlistSecret(KubernetesClient client, EventRecorder events, Names names) {
         this.client = client;
         this.events = events;
@@ -72,7 +72,7 @@ public final class MemberlistSecret implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("memberlist-secret").unstarted(this::run);
     }
 
-    /** Begins; returns at once. */
+    /** Starts the background thread and returns immediately. */
     public void start() {
         thread.start();
     }
@@ -89,7 +89,7 @@ public final class MemberlistSecret implements AutoCloseable {
                 ensure();
                 return;
             } catch (KubernetesClientException | IllegalArgumentException e) {
-                // The latter for a name that cannot even be asked for.
+                // The client throws IllegalArgumentException for a name that is invalid in a URL.
                 warnOnce(Causes.line(e));
             }
             try {
@@ -100,7 +100,7 @@ public final class MemberlistSecret implements AutoCloseable {
         }
     }
 
-    /** @throws KubernetesClientException when it has to be tried again */
+    /** Throws {@link KubernetesClientException} if the attempt must be retried. */
     private void ensure() {
         Optional<Secret> existing = Optional.ofNullable(client.secrets()
                 .inNamespace(names.namespace())
@@ -116,7 +116,7 @@ public final class MemberlistSecret implements AutoCloseable {
             created = client.resource(secret(owner)).create();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                // Another controller was faster, as during a rolling update.
+                // Another replica created it first, for example during a rolling update.
                 LOG.atDebug().addKeyValue("secret", names.secret()).log("the memberlist Secret exists already");
                 return;
             }
@@ -160,7 +160,10 @@ public final class MemberlistSecret implements AutoCloseable {
                 "Secret " + names.secret() + ": " + problem + "; " + fix);
     }
 
-    /** Empty as well, with one line, when the Deployment does not exist or may not be read: the speakers need the Secret more than an owner. */
+    /**
+     * Returns the owning Deployment. If it is missing or RBAC denies reading it, logs a warning and returns empty,
+     * because the speakers need the Secret even without an owner.
+     */
     private Optional<HasMetadata> owner() {
         if (names.deployment().isEmpty()) {
             return Optional.empty();
@@ -210,7 +213,7 @@ public final class MemberlistSecret implements AutoCloseable {
                 .build();
     }
 
-    /** Text, because the speakers take the file's bytes as they are. */
+    /** Returns a printable key, because the speakers use the file's bytes without decoding them. */
     private static String newKey() {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);

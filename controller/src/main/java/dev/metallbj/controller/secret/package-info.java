@@ -1,8 +1,8 @@
 /**
- * The Secret that the speakers' gossip is encrypted with.
+ * Creates the Secret that holds the gossip key (behaviour 8.3).
  *
- * <p>Owns: its name, form and owner, and that it exists. An edge with a thread of its own, which ends when the Secret is there. Must not know
- * Services or pools. Source: behaviour 8.3.
+ * <p>A dedicated thread does the I/O and exits once the Secret exists. The package does not depend on Services or
+ * pools.
  */
 @NullMarked
 package dev.metallbj.controller.secret;

@@ -1,9 +1,8 @@
 package dev.metallbj.controller.values;
 
 /**
- * An object as the values ask for it.
+ * An object from the chart values.
  *
- * @param name which
- * @param json the whole object as it is applied, with the label of this source
+ * @param json the complete object to apply, including the label {@link ValuesDocument#LABEL}
  */
 record DesiredObject(ObjectName name, String json) {}

@@ -3,12 +3,11 @@ package dev.metallbj.controller.values;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What may stand in the values. Pools come first: advertisements name them. */
+/** The kinds that the chart values can contain. Pools come first, because advertisements refer to them. */
 enum ObjectKind {
     POOL("IPAddressPool", "ipaddresspools"),
     ADVERTISEMENT("L2Advertisement", "l2advertisements");
 
-    /** Of both. */
     static final String API_VERSION = "metallb.io/v1beta1";
 
     private final String text;
@@ -19,17 +18,17 @@ enum ObjectKind {
         this.plural = plural;
     }
 
-    /** As {@code kind} has it. */
+    /** Returns the value of the {@code kind} field. */
     String text() {
         return text;
     }
 
-    /** As the API's paths have it. */
+    /** Returns the resource name used in API paths. */
     String plural() {
         return plural;
     }
 
-    /** Empty for any other kind. */
+    /** Parses the value of a {@code kind} field. Returns empty for an unsupported kind. */
     static Optional<ObjectKind> of(String text) {
         return Arrays.stream(values()).filter(kind -> kind.text.equals(text)).findFirst();
     }

@@ -1,14 +1,9 @@
 package dev.metallbj.controller.values;
 
-/**
- * One object of the operator's namespace.
- *
- * @param kind what it is
- * @param name in {@code metadata}
- */
+/** Identifies an object in the controller's namespace. */
 record ObjectName(ObjectKind kind, String name) {
 
-    /** As users read it in messages: {@code IPAddressPool primary}. */
+    /** Returns the form used in messages, such as {@code IPAddressPool primary}. */
     @Override
     public String toString() {
         return kind.text() + " " + name;

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The requests about the objects of the values, each one request on the calling thread with the client given.
+ * Lists, applies and deletes the objects from the chart values. Each method sends one request on the calling thread.
  *
- * <p>Applied on the server's side and by force: what the values say about an object is theirs, also where somebody made it by hand before. Unknown
- * fields are refused instead of dropped, or a misspelt one would be missed by nobody.
+ * <p>Objects are written with a forced server-side apply, so the values take over an object that a user created
+ * manually. Field validation is strict, because a misspelt field would otherwise be dropped silently.
  */
 final class ObjectsApi {
 
-    /** Owns the fields that the values name. */
+    /** The owner of the fields that the values set. */
     static final String FIELD_MANAGER = "metallb-values";
 
     private static final PatchContext APPLY = new PatchContext.Builder()
@@ -33,7 +33,6 @@ final class ObjectsApi {
 
     private final String namespace;
 
-    /** @param namespace the operator's */
     ObjectsApi(String namespace) {
         this.namespace = namespace;
     }
@@ -55,9 +54,9 @@ final class ObjectsApi {
     }
 
     /**
-     * The objects of one kind that have the label.
+     * Lists the objects of one kind that have the label {@link ValuesDocument#LABEL}.
      *
-     * @throws KubernetesClientException with code 404 where the kind is not known yet
+     * @throws KubernetesClientException with code 404 if the CRD is not served yet
      */
     Set<ObjectName> labelled(KubernetesClient client, ObjectKind kind) {
         Set<ObjectName> names = new HashSet<>();
@@ -71,7 +70,7 @@ final class ObjectsApi {
         return names;
     }
 
-    /** @throws KubernetesClientException when it is refused or could not be sent */
+    /** Applies an object. Throws {@link KubernetesClientException} if it is rejected or the request fails. */
     GenericKubernetesResource apply(KubernetesClient client, DesiredObject desired) {
         GenericKubernetesResource object =
                 client.getKubernetesSerialization().unmarshal(desired.json(), GenericKubernetesResource.class);
@@ -81,7 +80,7 @@ final class ObjectsApi {
                 .patch(APPLY);
     }
 
-    /** One that is gone already counts as deleted. */
+    /** Deletes an object and returns whether it existed. */
     boolean delete(KubernetesClient client, ObjectName name) {
         return !client.genericKubernetesResources(KINDS.get(name.kind()))
                 .inNamespace(namespace)

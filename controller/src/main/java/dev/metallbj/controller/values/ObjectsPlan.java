@@ -6,32 +6,32 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What has to be done so that the objects are those of the values. Everything wanted is applied, whether it changed or not: the API server compares,
- * and writes nothing that is equal. Computes only.
+ * The changes that make the cluster match the chart values. Every desired object is applied, because the API server
+ * skips writes that change nothing. Pure.
  *
- * @param apply in this order
- * @param prune what an earlier version of the values asked for and this one does not, in this order; deleted when all has been applied, so that
- *     addresses which move from one pool to another are always in one where that can be had
+ * @param apply the objects to apply, in order
+ * @param prune the objects that are no longer in the values, in order. They are deleted last, so that addresses that
+ *     move between pools stay in a pool where possible.
  */
 record ObjectsPlan(List<DesiredObject> apply, List<ObjectName> prune) {
 
     /**
-     * Decides.
+     * Computes the plan.
      *
-     * @param desired as the ConfigMap has it now
-     * @param labelled which objects with the label exist now
+     * @param desired the objects in the ConfigMap
+     * @param labelled the existing objects that were applied from the values
      */
     static ObjectsPlan of(List<DesiredObject> desired, Set<ObjectName> labelled) {
         Set<ObjectName> gone = new HashSet<>(labelled);
         desired.forEach(object -> gone.remove(object.name()));
-        // Advertisements first: one that names a pool which is gone already would be complained about.
+        // Advertisements go first, because one that refers to a deleted pool would cause a warning.
         List<ObjectName> prune = gone.stream()
                 .sorted(Comparator.comparing(ObjectName::kind).reversed().thenComparing(ObjectName::name))
                 .toList();
         return new ObjectsPlan(List.copyOf(desired), prune);
     }
 
-    /** Whether everything that is wanted exists, in whatever version. */
+    /** Returns whether every desired object exists, regardless of its content. */
     static boolean allExist(List<DesiredObject> desired, Set<ObjectName> labelled) {
         return desired.stream().allMatch(object -> labelled.contains(object.name()));
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out an {@link ObjectsPlan}: what exists in the API is brought to what is wanted. On the thread of {@link ValuesObjects}. */
+/** Carries out an {@link ObjectsPlan}. Runs on the thread of {@link ValuesObjects}. */
 final class ValuesApplier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValuesApplier.class);
@@ -21,20 +21,16 @@ final class ValuesApplier {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * Answers that say nothing about the object: no answer at all, not logged in, a kind that is not served yet, an API server that is busy. All
-     * others do, also 500, which is what a field unknown to the schema gets.
+     * Failures that are unrelated to the object: no response, failed authentication, a CRD that is not served yet, or
+     * an overloaded API server. Any other code is a rejection, including 500, which the API server returns for an
+     * unknown field.
      */
     private static final Set<Integer> TRANSIENT_STATUS_CODES = Set.of(0, 401, 404, 429, 502, 503, 504);
 
     private final BoundedRequests reads;
     private final ObjectsApi api;
 
-    /**
-     * What the API server did not accept.
-     *
-     * @param name the object
-     * @param cause as it said it
-     */
+    /** An object that the API server rejected, with the API server's message. */
     record Rejection(ObjectName name, String cause) {
         String text() {
             return name + ": " + cause;
@@ -47,20 +43,20 @@ final class ValuesApplier {
     }
 
     /**
-     * Whether everything that is wanted exists.
+     * Returns whether every desired object exists.
      *
-     * @throws KubernetesClientException when it cannot be read
+     * @throws KubernetesClientException if the objects cannot be listed
      */
     boolean exist(List<DesiredObject> desired) {
         return ObjectsPlan.allExist(desired, labelled());
     }
 
     /**
-     * Applies what is wanted and deletes what is not wanted any more. One object that is refused keeps no other from being applied.
+     * Applies the desired objects and deletes the obsolete ones. A rejected object does not block the others.
      *
-     * @param rejections takes what was refused
-     * @return whether the term lasted until everything was sent
-     * @throws KubernetesClientException when something could not be sent
+     * @param rejections receives the rejected objects
+     * @return false if the term ended before all requests were sent
+     * @throws KubernetesClientException after a transient failure
      */
     boolean reconcile(Term term, List<DesiredObject> desired, List<Rejection> rejections) {
         ObjectsPlan plan = ObjectsPlan.of(desired, labelled());
@@ -70,7 +66,7 @@ final class ValuesApplier {
         if (rejections.isEmpty() || plan.prune().isEmpty()) {
             return true;
         }
-        // A pool that goes may have had the addresses of one that comes.
+        // A new pool may have been rejected because it overlapped one that has now been deleted.
         rejections.clear();
         return apply(term, plan.apply(), rejections);
     }

@@ -11,20 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the ConfigMap of the chart: under {@link #KEY} a JSON array of whole objects. Computes only; any thread. */
+/** Parses the chart's ConfigMap, which holds a JSON array of complete objects under {@link #KEY}. Pure. */
 final class ValuesDocument {
 
-    /** The only key that is read. */
     static final String KEY = "objects.json";
 
-    /** Marks what was applied from here, and so what may be deleted from here. */
+    /** Marks the objects that were applied from the values. Only these are ever pruned. */
     static final String LABEL = "metallb.io/from-values";
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private ValuesDocument() {}
 
-    /** What is wrong with the ConfigMap, in a sentence that names the place. */
+    /** The ConfigMap is invalid. The message names the field. */
     static final class InvalidDocumentException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,11 +33,11 @@ final class ValuesDocument {
     }
 
     /**
-     * The objects, in the order in which they are to be applied.
+     * Returns the objects in the order in which they must be applied.
      *
-     * @param data of the ConfigMap
-     * @param namespace the operator's: each object is applied there, and one that names another is wrong
-     * @throws InvalidDocumentException when it cannot be said what is wanted; then nothing may be deleted either
+     * @param data the ConfigMap's data
+     * @param namespace the controller's namespace; an object must not name another one
+     * @throws InvalidDocumentException if the desired state is unknown, in which case nothing may be pruned
      */
     static List<DesiredObject> read(Map<String, String> data, String namespace) throws InvalidDocumentException {
         String text = data.get(KEY);
@@ -99,8 +98,8 @@ final class ValuesDocument {
     }
 
     /**
-     * Takes out members that are empty objects, not inside of arrays: they say nothing, and an apply that leaves nothing in {@code spec} but an empty
-     * object is refused, because the API server makes a null of it.
+     * Removes empty objects, except inside arrays. They have no meaning, and the API server turns a {@code spec} that
+     * contains only an empty object into null and rejects it.
      */
     private static void dropEmpty(ObjectNode object) {
         object.forEach(value -> {

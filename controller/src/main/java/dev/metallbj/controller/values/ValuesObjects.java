@@ -29,11 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the objects of the values as the ConfigMap has them. Its own thread looks whenever the ConfigMap has changed and when a term of leadership
- * begins, and tries again while something is refused. The controller that leads applies and prunes; a standby looks whether the objects exist.
- * Without a ConfigMap, and with one that cannot be read, everything stays as it is: pools outlive an installation.
+ * Keeps pools and advertisements in sync with the chart's ConfigMap. A dedicated thread reconciles when the ConfigMap
+ * changes or a term begins, and retries while an object is rejected. The leader applies and prunes; a standby only
+ * checks that the objects exist. A missing or invalid ConfigMap changes nothing, so pools outlive an installation.
  *
- * <p>Ready once all of them have been applied, or seen: who waits for the installation finds them.
+ * <p>The controller becomes ready only when all objects exist, so a user who waits for the installation finds them.
  */
 public final class ValuesObjects implements TermListener, AutoCloseable {
 
@@ -52,17 +52,17 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
     private final Thread thread;
     private volatile Optional<Term> term = Optional.empty();
     private volatile boolean closed;
-    // From here on: the thread's only.
+    // The remaining fields belong to the dedicated thread.
     private String lastWarning = "";
     private boolean established;
 
     /**
-     * {@link #start} begins.
+     * Creates an instance that does nothing until {@link #start} is called.
      *
-     * @param client is not closed here
-     * @param namespace the operator's
-     * @param name of the ConfigMap
-     * @param ready reports when the objects are there
+     * @param client remains owned by the caller
+     * @param namespace the controller's namespace
+     * @param name the ConfigMap's name
+     * @param ready the readiness condition, which is met once the objects exist
      */
     public ValuesObjects(
             KubernetesClient client, String namespace, String name, EventRecorder events, Health.Condition ready) {
@@ -76,9 +76,9 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("values-objects").unstarted(this::run);
     }
 
-    /** Begins to watch; returns at once. */
+    /** Starts the watch and returns immediately. */
     public void start() {
-        // Once more when it has been read: then a ConfigMap that is missing is known to be missing.
+        // A missing ConfigMap causes no watch event, so also reconcile after the initial list.
         watch.start(changes::release);
         thread.start();
     }
@@ -91,7 +91,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
 
     @Override
     public void counted(SortedMap<String, PoolCounters> pools) {
-        // Says nothing about what the values ask for.
+        // Pool usage does not affect the desired objects.
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         term = Optional.empty();
     }
 
-    /** Stops watching and waits for nothing; the objects stay. */
+    /** Stops without waiting. The objects remain in the cluster. */
     @Override
     public void close() {
         closed = true;
@@ -128,7 +128,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         }
     }
 
-    /** @return whether there is nothing to do before the next change */
+    /** Returns false if the reconciliation must be retried. */
     private boolean reconcileOnce() {
         if (!source.synced()) {
             return true;
@@ -142,7 +142,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
             return leading.isPresent() ? lead(leading.get(), desired, map) : standBy(desired);
         } catch (ValuesDocument.InvalidDocumentException e) {
             warnOnce("ConfigMap " + name + ": " + e.getMessage());
-            // Only its change can help, and that wakes.
+            // Only a change to the ConfigMap can help, and that triggers a reconciliation.
             return true;
         } catch (KubernetesClientException e) {
             warnOnce(Causes.line(e));
@@ -169,7 +169,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         if (sent) {
             established();
         }
-        // A term that has ended meanwhile: the next one wakes.
+        // If the term has ended, the next one triggers a reconciliation.
         return true;
     }
 
@@ -191,7 +191,7 @@ public final class ValuesObjects implements TermListener, AutoCloseable {
         ready.holds();
     }
 
-    /** Once for each cause. Does not make a controller unready that was ready: it still serves what it served. */
+    /** Logs each cause once. A ready controller stays ready, because its previous objects still work. */
     private void warnOnce(String cause) {
         if (closed || cause.equals(lastWarning)) {
             return;

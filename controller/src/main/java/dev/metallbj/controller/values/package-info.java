@@ -1,10 +1,10 @@
 /**
- * Pools and advertisements that an installation's values ask for. The chart renders them into one ConfigMap, because objects of the release itself
- * could not be made before their CRDs, would be made anew by hooks at every upgrade, and would go with the release.
+ * Applies the pools and advertisements from the chart values. The chart's {@code objects.yaml} renders them into one
+ * ConfigMap. As part of the Helm release, they could not be created before their CRDs, hooks would recreate them at
+ * every upgrade, and uninstalling would delete them.
  *
- * <p>Owns: what that ConfigMap means, and that the objects it asks for exist. {@code ValuesDocument} and {@code ObjectsPlan} only compute;
- * {@code ValuesObjects} is an edge with a thread of its own. Must not know Services or the allocator. Source: our own; the chart's template
- * {@code objects.yaml} writes what is read here.
+ * <p>{@code ValuesDocument} and {@code ObjectsPlan} are pure. {@code ValuesObjects} does the I/O on a dedicated thread.
+ * The package does not depend on Services or the allocator.
  */
 @NullMarked
 package dev.metallbj.controller.values;

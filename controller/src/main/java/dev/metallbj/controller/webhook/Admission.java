@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The webhooks: one handler for each path that a ValidatingWebhookConfiguration names, ours or one that MetalLB left. Any thread, any replica. */
+/**
+ * Provides the validating webhooks: one handler for each path in this project's or MetalLB's
+ * ValidatingWebhookConfiguration. Thread-safe, and active on every replica.
+ */
 public final class Admission {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
@@ -24,13 +27,13 @@ public final class Admission {
     private final Map<String, HttpHandler> handlers = new HashMap<>();
 
     /**
-     * Wires the parts; no request is made before the first review.
+     * Creates the handlers without sending a request. The suppliers are used for warnings and are called on the webhook
+     * server's threads.
      *
-     * @param operatorNamespace whose pools and advertisements count
+     * @param operatorNamespace the only namespace in which resources take effect
      * @param lbClass the value of {@code --lb-class}
-     * @param services all Services as last seen, for warnings: none before they are read. Called on the port's threads, for changes and deletions of
-     *     pools, and read at once.
-     * @param nodes the addresses of nodes, each with the name of one, for warnings. Called on the port's threads
+     * @param services the cached Services, or none before the cache is synced
+     * @param nodes maps each node address to the name of a node that has it
      */
     public Admission(
             KubernetesClient client,
@@ -61,12 +64,12 @@ public final class Admission {
         putBgp("BGPPeer", stored, operatorNamespace, "v1beta1", "v1beta2");
     }
 
-    /** By path. */
+    /** Returns the handlers by URL path. */
     public Map<String, HttpHandler> handlers() {
         return Map.copyOf(handlers);
     }
 
-    /** The decider is made for each request, so that no class of BGP is loaded where nobody uses it. */
+    /** Creates the validator per request, so that BGP classes are loaded only if BGP is used. */
     private void putBgp(String kind, StoredObjects stored, String namespace, String... versions) {
         for (String version : versions) {
             put(

@@ -4,18 +4,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A request to store or delete an object of one kind.
+ * A well-formed request to create, update or delete an object.
  *
- * @param uid to be repeated in the answer; not empty
- * @param namespace of the object
- * @param object as it will be; present unless {@code operation} is {@link Operation#DELETE}
- * @param before as it is; present in an {@link Operation#UPDATE}, nearly always in a DELETE
- * @param <S> the spec of the kind
+ * @param uid the non-empty ID that the response must repeat
+ * @param namespace the object's namespace
+ * @param object the new object, which is present except in a DELETE
+ * @param before the stored object, which is present in an UPDATE and nearly always in a DELETE
+ * @param <S> the type of the object's spec
  */
 record AdmissionRequest<S>(
         String uid, String namespace, Operation operation, Optional<Item<S>> object, Optional<Item<S>> before) {
 
-    /** What is to be done. */
     enum Operation {
         CREATE,
         UPDATE,
@@ -23,12 +22,11 @@ record AdmissionRequest<S>(
     }
 
     /**
-     * An object.
+     * The object under review.
      *
-     * @param name or what its name will begin with
-     * @param deleted whether it only waits for its finalizers
-     * @param spec empty when it has none
-     * @param unknown fields beside the spec, which the API server keeps only in the kinds of BGP
+     * @param name its name, or its {@code generateName} prefix
+     * @param deleted whether it is only waiting for finalizers
+     * @param unknown unknown top-level fields, which the API server preserves only for the BGP kinds
      */
     record Item<S>(
             String name, Map<String, String> labels, boolean deleted, Optional<S> spec, Map<String, Object> unknown) {
@@ -38,8 +36,8 @@ record AdmissionRequest<S>(
     }
 
     /**
-     * Whether nothing is at stake: an update that leaves the spec alone, such as one of labels or finalizers. It must get through also where the
-     * object as stored would be refused today, or it could never be cleaned up.
+     * Returns whether this is an update that leaves the spec unchanged, or one of an object that is being deleted. It
+     * must be allowed even if the stored object is invalid, or the object could never be cleaned up.
      */
     boolean isSpecUnchanged() {
         return operation == Operation.UPDATE

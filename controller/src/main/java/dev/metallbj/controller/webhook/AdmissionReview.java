@@ -6,9 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the API server sends, as far as it is used. Nothing is checked yet; {@link AdmissionRequest} is the checked form.
+ * The fields of an AdmissionReview that the webhook uses, before validation. {@link AdmissionRequest} is the validated
+ * form.
  *
- * @param <S> the spec of the kind
+ * @param <S> the type of the object's spec
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record AdmissionReview<S>(
@@ -17,9 +18,11 @@ record AdmissionReview<S>(
         @Nullable Request<S> request) {
 
     /**
-     * @param uid is repeated in the answer; whatever JSON has there
-     * @param object absent in a DELETE
-     * @param oldObject absent in a CREATE
+     * The review's request.
+     *
+     * @param uid any JSON value, so that a wrong type gets a specific error message
+     * @param object null in a DELETE
+     * @param oldObject null in a CREATE
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Request<S>(
@@ -30,7 +33,6 @@ record AdmissionReview<S>(
             @Nullable ReviewedObject<S> object,
             @Nullable ReviewedObject<S> oldObject) {}
 
-    /** A kind of the API. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Kind(
             @Nullable String group,
@@ -42,11 +44,7 @@ record AdmissionReview<S>(
         }
     }
 
-    /**
-     * The object that is to be stored or deleted.
-     *
-     * @param unknown fields that no object has
-     */
+    /** The object under review. {@code unknown} collects its unknown top-level fields. */
     @JsonIgnoreProperties({"apiVersion", "status"})
     record ReviewedObject<S>(
             @Nullable String kind,
@@ -54,7 +52,6 @@ record AdmissionReview<S>(
             @Nullable S spec,
             @JsonAnySetter Map<String, Object> unknown) {}
 
-    /** As much of {@code metadata} as counts. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Metadata(
             @Nullable String name,

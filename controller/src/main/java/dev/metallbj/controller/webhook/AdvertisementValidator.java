@@ -8,10 +8,10 @@ import dev.metallbj.crd.L2Advertisement;
 import java.util.List;
 
 /**
- * Decides about advertisements (behaviour 1.2). What is wrong with one does not depend on other objects, so these are read for warnings only, and
- * an API server that does not tell is no reason to refuse.
+ * Validates L2Advertisements (behaviour 1.2). Other objects are read only for warnings, so an unavailable API server
+ * never causes a denial.
  *
- * @param namespace of the operator, whose advertisements count
+ * @param namespace the controller's namespace
  */
 record AdvertisementValidator(String namespace, StoredObjects stored) implements Validator<L2Advertisement.Spec> {
 

@@ -23,25 +23,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read from the API server. Not out of a cache: two pools of one {@code kubectl apply} come within milliseconds, and the second must be compared with
- * the first. A page that is not there within {@link #LIMIT} is given up, so that the webhook answers before the API server gives it up. On the
- * calling thread, any.
+ * Lists objects directly from the API server. A cache would be too slow: two pools in one {@code kubectl apply} arrive
+ * milliseconds apart, and the second must be compared with the first. Each page times out after {@link #LIMIT}, so that
+ * the webhook responds before the API server's own timeout. Thread-safe.
  */
 final class ApiStoredObjects implements StoredObjects {
 
-    /** For one page. */
+    /** The timeout for one page. */
     static final Duration LIMIT = Duration.ofSeconds(2);
 
-    /** How much earlier than the limit the client's own clock may ring. */
+    /** How much earlier than {@link #LIMIT} the client's own timer may fire. */
     private static final Duration TIMER_TOLERANCE = Duration.ofMillis(100);
 
-    /** Objects of one page: all pools and advertisements in nearly every cluster, and about 1 KiB each. */
+    /** One page holds all pools or advertisements of nearly every cluster, at about 1 KiB each. */
     private static final long PAGE_SIZE = 250;
 
     private final BoundedRequests requests;
     private final String namespace;
 
-    /** @param namespace whose pools and advertisements count */
     ApiStoredObjects(KubernetesClient client, String namespace) {
         this.requests = new BoundedRequests(client, LIMIT);
         this.namespace = namespace;
@@ -123,8 +122,8 @@ final class ApiStoredObjects implements StoredObjects {
         return next != null && !next.isEmpty();
     }
 
-    // Managed fields and the last-applied annotation are as large as the rest.
-    @SuppressWarnings("NullAway") // fabric8's metadata has no annotations about null; it allows null here
+    // Managed fields and the last-applied annotation are as large as the rest of the object.
+    @SuppressWarnings("NullAway") // fabric8 allows null here but has no nullness annotations.
     private static void trim(HasMetadata object) {
         object.getMetadata().setManagedFields(null);
         object.getMetadata().setAnnotations(null);

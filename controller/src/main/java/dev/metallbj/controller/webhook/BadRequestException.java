@@ -2,16 +2,16 @@ package dev.metallbj.controller.webhook;
 
 import java.io.Serial;
 
-/** The request itself is not one that can be decided on; the message says what is wrong with it and what would be right. */
+/** The HTTP request is malformed. The message names the problem and the expected value. */
 final class BadRequestException extends Exception {
     @Serial
     private static final long serialVersionUID = 1;
 
     private final int code;
 
-    /** @param code of the HTTP answer, 400 to 499 */
+    /** Creates an exception for an HTTP status code from 400 to 499. */
     BadRequestException(int code, String message) {
-        // Nobody looks at the stack of somebody else's mistake.
+        // A stack trace is of no use for a client's mistake.
         super(message, null, false, false);
         this.code = code;
     }
@@ -20,7 +20,7 @@ final class BadRequestException extends Exception {
         return code;
     }
 
-    /** The message; never null here. */
+    /** Returns the message, which is never null. */
     String explanation() {
         return String.valueOf(getMessage());
     }

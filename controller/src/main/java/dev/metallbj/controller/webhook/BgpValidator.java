@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Decides about one request for a BGPPeer, BGPAdvertisement, Community or BFDProfile. Where other objects cannot be read, the object is checked by
- * itself, with a warning: speakers cope with a clash.
+ * Validates one request for a BGPPeer, BGPAdvertisement, Community or BFDProfile. If other objects cannot be read, it
+ * validates the object alone and adds a warning, because the speakers tolerate conflicts.
  */
 final class BgpValidator {
     @FunctionalInterface
@@ -32,7 +32,6 @@ final class BgpValidator {
     private final StoredObjects stored;
     private Optional<String> unavailable = Optional.empty();
 
-    /** @param namespace of the operator, whose objects count */
     BgpValidator(String kind, String namespace, StoredObjects stored) {
         this.kind = kind;
         this.namespace = namespace;
@@ -85,14 +84,14 @@ final class BgpValidator {
                         + "; first remove spec.bfdProfile from the peer, or delete the peer");
     }
 
-    /** Warnings about objects that could not be read would be guesses. */
+    /** Drops the other warnings if a read failed, because they would be based on incomplete data. */
     private Decision allowed(BgpResource<?> resource, List<String> warnings) {
         return new Decision.Allowed(unavailable
                 .map(why -> List.of(resource.describe() + " was not validated against other objects: " + why))
                 .orElse(warnings));
     }
 
-    /** Each by itself, so that a bad one does not hide the others. */
+    /** Parses each pool separately, so that an invalid pool does not hide the others. */
     private List<Pool> pools() {
         return read(stored::pools).stream()
                 .flatMap(pool -> PoolValidator.parse(pool).stream())
@@ -103,7 +102,7 @@ final class BgpValidator {
         return read(() -> stored.bgp(type));
     }
 
-    /** Nothing more is asked after a failure: the API server would not wait for all the time-outs. */
+    /** Skips all reads after a failure, because the API server would not wait for several timeouts. */
     private <T> List<T> read(Listing<T> listing) {
         try {
             return unavailable.isPresent() ? List.of() : listing.get();

@@ -16,14 +16,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The webhook that the CustomResourceDefinition of BGPPeers names: the API server calls it to read or write one in another version than the stored one.
- * The versions differ in nothing but their name, because every field is kept as it is. Pure but for HTTP; any thread, any replica. Source: Kubernetes
- * API reference, ConversionReview of {@code apiextensions.k8s.io/v1}, and of v1beta1, which has the same fields and is what MetalLB's definition asks
- * for.
+ * The conversion webhook of the BGPPeer CRD. The API server calls it to read or write a BGPPeer in a version other than
+ * the stored one. Only {@code apiVersion} changes; every other field is preserved. Thread-safe, and active on every
+ * replica.
+ *
+ * <p>It accepts ConversionReview in {@code apiextensions.k8s.io/v1} and in {@code v1beta1}, which has the same fields
+ * and which MetalLB's CRD requests.
  */
 public final class Conversion {
 
-    /** As in MetalLB's definition. */
+    /** The same path as in MetalLB's CRD. */
     public static final String PATH = "/convert";
 
     private static final String KIND = "BGPPeer";
@@ -33,14 +35,13 @@ public final class Conversion {
             Set.of("apiextensions.k8s.io/v1", "apiextensions.k8s.io/v1beta1");
     private static final TypeReference<Review> TYPE = new TypeReference<>() {};
 
-    /** What the API server sends. Nothing is checked yet. */
+    /** A ConversionReview before validation. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Review(
             @Nullable String apiVersion,
             @Nullable String kind,
             @Nullable Request request) {}
 
-    /** @param uid is repeated in the answer */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Request(
             @Nullable String uid,
@@ -56,14 +57,14 @@ public final class Conversion {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             List<JsonNode> convertedObjects) {}
 
-    /** @param status "Success" or "Failure" */
+    /** The {@code status} is "Success" or "Failure". */
     private record Result(
             String status,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String message) {}
 
     private Conversion() {}
 
-    /** For {@link #PATH}. */
+    /** Returns the handler for {@link #PATH}. */
     public static HttpHandler handler() {
         return new ReviewHandler(PATH, KIND + " is converted", Conversion::review);
     }

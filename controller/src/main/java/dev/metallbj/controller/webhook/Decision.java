@@ -2,12 +2,12 @@ package dev.metallbj.controller.webhook;
 
 import java.util.List;
 
-/** What becomes of a request. */
+/** The result of validating an admission request. */
 sealed interface Decision {
     /**
-     * The object may be stored or deleted.
+     * The request is allowed.
      *
-     * @param warnings are shown to the user; of any length
+     * @param warnings messages for the user, of any length
      */
     record Allowed(List<String> warnings) implements Decision {
         public Allowed {
@@ -16,9 +16,9 @@ sealed interface Decision {
     }
 
     /**
-     * It may not.
+     * The request is denied.
      *
-     * @param message names object, field, value and what would be right, for every problem
+     * @param message names the object, field, value and fix for every problem
      */
     record Denied(String message) implements Decision {}
 }

@@ -3,11 +3,11 @@ package dev.metallbj.controller.webhook;
 import dev.metallbj.controller.webhook.AdmissionRequest.Item;
 import dev.metallbj.crd.MetallbResource;
 
-/** Where an object is, and where it would count. Pure. */
+/** Handles the namespace of an object under review. Pure. */
 final class Namespaces {
     private Namespaces() {}
 
-    /** Gives the resource the item's metadata. */
+    /** Copies the namespace and the item's name and labels to the resource. */
     static void describe(MetallbResource resource, String namespace, Item<?> item) {
         resource.getMetadata().setNamespace(namespace);
         resource.getMetadata().setName(item.name());
@@ -15,10 +15,10 @@ final class Namespaces {
     }
 
     /**
-     * Why an object is refused that nothing would act on.
+     * Returns the denial message for an object outside the controller's namespace.
      *
-     * @param object as messages name it
-     * @param expected the operator's namespace
+     * @param object the object's kind and name
+     * @param expected the controller's namespace
      */
     static String refusal(String object, String namespace, String expected) {
         return object

@@ -19,39 +19,31 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which Services would lose an address to a change of one pool: found by letting the planner itself decide about them, with the new pools and an
- * allocator of its own. Pure.
+ * Finds the Services that would lose an IP through a change to one pool, by running the real planner with the new pools
+ * and a temporary allocator. Pure.
  *
- * <p>Only Services that have an address of that pool can lose one, and whether one is kept depends only on who else has that address. So a change
- * costs in proportion to the Services it may concern: about 1 KiB of memory each while it lasts.
+ * <p>Only Services with an IP in that pool can lose one, and the result depends only on the other Services that share
+ * the IP. The cost is therefore proportional to the affected Services, at about 1 KiB of temporary memory each.
  */
 final class PoolChangeImpact {
-    /**
-     * A Service that would lose these addresses.
-     *
-     * @param addresses at least one
-     */
+    /** A Service and the IPs that it would lose, of which there is at least one. */
     record LostIps(ServiceKey service, List<IpAddress> addresses) {}
 
     private final Optional<Pool> before;
     private final Optional<Pool> after;
 
     /**
-     * The change.
+     * Describes a change.
      *
-     * @param before the pool as it is; empty = not known, any Service may be concerned
-     * @param after the pool as it will be; empty = gone
+     * @param before the current pool, or empty if it is invalid, in which case any Service may be affected
+     * @param after the new pool, or empty if it is deleted
      */
     PoolChangeImpact(Optional<Pool> before, Optional<Pool> after) {
         this.before = before;
         this.after = after;
     }
 
-    /**
-     * Those that the change may concern; O(1) memory for each of the others.
-     *
-     * @param services any, as last seen
-     */
+    /** Returns the Services that the change may affect, without keeping the others in memory. */
     List<Service> affected(Collection<Service> services) {
         if (before.isPresent() && before.equals(after)) {
             return List.of();
@@ -66,10 +58,10 @@ final class PoolChangeImpact {
     }
 
     /**
-     * Of the concerned Services those that would not keep what they have, by namespace and name.
+     * Returns the affected Services that would lose an IP, sorted by namespace and name.
      *
-     * @param config all pools as they will be
-     * @param namespaces every namespace with its labels
+     * @param config all pools after the change
+     * @param namespaces the labels of each namespace
      */
     static List<LostIps> find(
             List<Service> affected, String lbClass, Config config, Map<String, Map<String, String>> namespaces) {

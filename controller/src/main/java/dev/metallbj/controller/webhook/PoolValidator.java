@@ -22,14 +22,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides about pools (behaviour 1.1). Refused is what has problems or brings some to a configuration, never one for the problems of others: a
- * broken configuration must be open to repair, object by object. A change that takes addresses from Services is allowed and warned of; so is every
- * deletion.
+ * Validates IPAddressPools (behaviour 1.1). A pool is denied only for problems that it has or introduces, so that an
+ * invalid configuration can be repaired one object at a time. A change or deletion that takes IPs from Services is
+ * allowed with a warning. The suppliers are called on the webhook server's threads.
  *
- * @param namespace of the operator, whose pools count
+ * @param namespace the controller's namespace
  * @param lbClass the value of {@code --lb-class}
- * @param services all Services as last seen; called on the port's thread
- * @param nodes the addresses of nodes, each with the name of one; called on the port's thread
+ * @param services the cached Services
+ * @param nodes maps each node address to the name of a node that has it
  */
 record PoolValidator(
         String namespace,
@@ -39,13 +39,13 @@ record PoolValidator(
         Supplier<Map<IpAddress, String>> nodes)
         implements Validator<IPAddressPool.Spec> {
 
-    /** Each costs the controller and every speaker some 500 bytes, and more of them than fit into 100 MiB would stop all. */
+    /** An entry takes about 500 bytes in the controller and in every speaker, and all must fit in 100 MiB. */
     private static final int MAX_ENTRIES = 10_000;
 
     private static final String GRACE_PERIOD_NOTE =
             " after " + ServicePlanner.PATIENCE.toSeconds() + " s, unless another pool contains them by then";
 
-    /** Services that are named. */
+    /** The number of Services or node addresses that a warning lists. */
     private static final int MAX_LISTED = 10;
 
     @Override
@@ -178,14 +178,15 @@ record PoolValidator(
         return needed ? stored.namespaces() : Map.of();
     }
 
-    /** Empty when it cannot be used. */
+    /** Parses one pool. Returns empty if it is invalid. */
     static Optional<Pool> parse(IPAddressPool pool) {
         return ConfigParser.parse(List.of(), pool) instanceof ParsedConfig.Valid valid
                 ? Optional.of(valid.config().pools().getFirst())
                 : Optional.empty();
     }
 
-    // One of that name is what is replaced. In a CREATE the API server says so itself, and programs rely on its answer.
+    // The request replaces the pool of the same name. For a CREATE, the API server itself responds with AlreadyExists,
+    // which clients rely on.
     private static List<IPAddressPool> without(IPAddressPool pool, List<IPAddressPool> all) {
         return all.stream()
                 .filter(other ->

@@ -4,22 +4,21 @@ import dev.metallbj.config.ConfigProblem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Problems of a configuration as one message. Pure. */
+/** Formats configuration problems as one message. Pure. */
 final class ProblemFormatter {
-    /** More would not be read. */
     private static final int MAX_PROBLEMS = 100;
 
-    /** Characters of one problem; the value in it is the user's and may be of any length. */
+    /** A problem quotes the user's value, which can have any length. */
     private static final int MAX_LINE_LENGTH = 1_000;
 
     private ProblemFormatter() {}
 
-    /** Those that the object has or brings. */
+    /** Returns the problems that the object has or introduces. */
     static List<ConfigProblem> of(String object, List<ConfigProblem> all) {
         return all.stream().filter(problem -> problem.object().equals(object)).toList();
     }
 
-    /** One problem a line. */
+    /** Formats one problem per line. */
     static String message(List<ConfigProblem> problems) {
         List<String> lines = new ArrayList<>();
         for (ConfigProblem problem : problems.subList(0, Math.min(MAX_PROBLEMS, problems.size()))) {
@@ -32,7 +31,7 @@ final class ProblemFormatter {
         return String.join("\n", lines);
     }
 
-    /** One problem. */
+    /** Formats a problem, and omits its middle if it is too long. */
     static String line(ConfigProblem problem) {
         String text = problem.toString();
         return text.length() <= MAX_LINE_LENGTH

@@ -19,17 +19,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body of a request straight into the few fields that count, so that it is never in memory as a whole. A body may have {@link #LIMIT}
- * bytes: etcd stores objects of up to 1.5 MiB, and a review of an update carries two.
+ * Parses a request body as a stream, so that it is never in memory as a whole. A body may have {@link #LIMIT} bytes,
+ * because etcd stores objects of up to 1.5 MiB and the review of an update contains two.
  */
 final class ReviewBody {
-    /** Bytes. */
+    /** The maximum size of a body, in bytes. */
     static final int LIMIT = 3 << 20;
 
-    /** Bytes of a rejected body that are read and dropped; a client that is still sending would not see the answer. */
+    /** The rest of a rejected body is discarded, because a client that is still sending would miss the response. */
     static final int MAX_DRAINED_BYTES = 16 << 20;
 
-    /** Values and brackets; one address takes about 60 bytes of a heap of 24 MiB, and the largest pool that is accepted has 10,000. */
+    /**
+     * The maximum number of JSON tokens. An address takes about 60 bytes of a 24 MiB heap, and a pool may have 10,000
+     * entries.
+     */
     static final int TOKENS = 50_000;
 
     static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -43,13 +46,13 @@ final class ReviewBody {
     private ReviewBody() {}
 
     /**
-     * The review in a body.
+     * Parses the review in a body.
      *
-     * @param body is read to its end when it is good
-     * @param wanted for messages: what it has to be
-     * @return null when it is the JSON value null
-     * @throws BadRequestException when it is too large, is no JSON, or has a value of a wrong type
-     * @throws IOException when the client is gone
+     * @param body is read to its end if it is valid
+     * @param wanted the expected content, for error messages
+     * @return null if the body is the JSON value null
+     * @throws BadRequestException if the body is too large, is not JSON, or has a value of the wrong type
+     * @throws IOException if the client has disconnected
      */
     static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
             throws BadRequestException, IOException {
@@ -80,7 +83,7 @@ final class ReviewBody {
                         + " for example by using ranges instead of single addresses");
     }
 
-    /** Reads what is left of a body that is answered with an error, up to {@link #MAX_DRAINED_BYTES} bytes. */
+    /** Discards the rest of a rejected body, up to {@link #MAX_DRAINED_BYTES}. */
     static void drain(InputStream body) throws IOException {
         byte[] dropped = new byte[8 << 10];
         for (int total = 0; total < MAX_DRAINED_BYTES; ) {
@@ -145,7 +148,7 @@ final class ReviewBody {
         private static final long serialVersionUID = 1;
     }
 
-    /** Ends in an exception after {@link #LIMIT} bytes. */
+    /** Throws an exception after {@link #LIMIT} bytes. */
     private static final class LimitedInputStream extends FilterInputStream {
         private int left = LIMIT;
 
@@ -166,7 +169,7 @@ final class ReviewBody {
 
         @Override
         public void close() {
-            // The rest of the body is drained after an error.
+            // The stream stays open, so that the rest of the body can be drained after an error.
         }
 
         private int count(int result, int bytes) throws IOException {

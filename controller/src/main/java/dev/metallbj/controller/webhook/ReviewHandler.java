@@ -10,24 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the reviews at one path, on the port's thread. An answer, also a refusal, is HTTP 200 with a review; a request that cannot be answered is an
- * HTTP error with a Status, and then the API server decides, for admission by the failurePolicy.
+ * Serves reviews at one path, on the webhook server's threads. A decision, including a denial, is HTTP 200 with a
+ * review. Any other outcome is an HTTP error with a Status, to which the API server applies the webhook's {@code
+ * failurePolicy}.
  *
- * @param path must match exactly
- * @param purpose what is done there, such as "IPAddressPool is checked"
+ * @param path the exact URL path
+ * @param purpose a phrase for error messages, such as "IPAddressPool is validated"
  */
 record ReviewHandler(String path, String purpose, Reviewer reviewer) implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
 
-    /** Answers reviews. */
+    /** Produces the response to a review. */
     @FunctionalInterface
     interface Reviewer {
-        /**
-         * The review that answers this one, both as JSON.
-         *
-         * @param body is read to its end when it is good
-         */
+        /** Reads a JSON review and returns the JSON response. */
         byte[] review(InputStream body) throws IOException, BadRequestException, UnavailableException;
     }
 
@@ -79,7 +76,7 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
         return type.strip().toLowerCase(Locale.ROOT).equals("application/json");
     }
 
-    /** The server has checked that it is a number. */
+    /** The HTTP server has already checked that the header is a number. */
     private static long length(@Nullable String contentLength) {
         return contentLength == null ? 0 : Long.parseLong(contentLength.strip());
     }

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is answered, as JSON: an AdmissionReview with the decision, or a Status where there is nothing to decide. */
+/** Encodes a response as JSON: an AdmissionReview with the decision, or a Status for an error. */
 final class ReviewResponse {
-    /** Unprocessable: kubectl says "The request is invalid" and the message, not a word about permissions as with 403. */
+    /** With 422, kubectl prints "The request is invalid" and the message. A 403 would suggest an RBAC problem. */
     private static final int INVALID = 422;
 
     private record Review(String apiVersion, String kind, Response response) {}
@@ -26,7 +26,7 @@ final class ReviewResponse {
 
     private ReviewResponse() {}
 
-    /** The decision about the request of that UID. */
+    /** Encodes the decision for the request with this UID. */
     static byte[] of(String uid, Decision decision) {
         Response response = switch (decision) {
             case Decision.Allowed allowed -> new Response(uid, true, null, WarningFormatter.fit(allowed.warnings()));
@@ -36,11 +36,7 @@ final class ReviewResponse {
         return json(new Review("admission.k8s.io/v1", "AdmissionReview", response));
     }
 
-    /**
-     * For an HTTP answer that is not 200: the API server reads the message out of a Status and shows it to the user.
-     *
-     * @param code of the HTTP answer
-     */
+    /** Encodes an error with an HTTP status code. The API server shows the Status's message to the user. */
     static byte[] failure(int code, String message) {
         return json(new Status("v1", "Status", "Failure", code, reason(code), message));
     }

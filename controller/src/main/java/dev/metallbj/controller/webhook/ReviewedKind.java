@@ -19,12 +19,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind that requests are about, and the check that a request is about it. Pure.
+ * A resource kind, and the check that a review is well-formed and about that kind. Pure.
  *
- * @param name as in manifests
- * @param versions that are accepted
- * @param type of a review of this kind
- * @param <S> its spec
+ * @param name the value of {@code kind}
+ * @param versions the accepted API versions
+ * @param type the Jackson type of its review
+ * @param <S> the type of its spec
  */
 record ReviewedKind<S>(String name, Set<String> versions, TypeReference<AdmissionReview<S>> type) {
     static final ReviewedKind<IPAddressPool.Spec> POOL =
@@ -35,18 +35,17 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
 
     private static final String REVIEW_VERSION = "admission.k8s.io/v1";
 
-    /** Characters of a value in a message. */
     private static final int MAX_VALUE_LENGTH = 100;
 
-    /** A kind that may have been stored without a schema, so that its spec may be anything. */
+    /** Describes a kind that may have been stored without a schema, so that its spec can be any JSON. */
     static ReviewedKind<JsonNode> untyped(String name, String... versions) {
         return new ReviewedKind<>(name, Set.of(versions), new TypeReference<>() {});
     }
 
     /**
-     * The request in a review.
+     * Validates a review and returns its request.
      *
-     * @throws BadRequestException naming the first field that is not as it must be
+     * @throws BadRequestException with a message that names the first invalid field
      */
     AdmissionRequest<S> check(@Nullable AdmissionReview<S> review) throws BadRequestException {
         if (review == null || !"AdmissionReview".equals(review.kind())) {
@@ -131,7 +130,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 object.unknown()));
     }
 
-    // The API server makes up the rest of a generated name only after some versions of admission.
+    // The API server may call the webhook before it has generated the name.
     private static String nameOf(Metadata metadata) {
         String name = requireNonNullElse(metadata.name(), "");
         return name.isEmpty() ? requireNonNullElse(metadata.generateName(), "") : name;
@@ -147,13 +146,13 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 + "; correct rules or clientConfig.service.path in the ValidatingWebhookConfiguration";
     }
 
-    /** A field that is not as it must be; {@code value} is null where it is missing. */
+    /** Returns the error for an invalid field. A null {@code value} means that the field is missing. */
     static BadRequestException wrong(String field, @Nullable String value, String wanted) {
         return new BadRequestException(
                 400, field + (value == null ? " is missing" : " is \"" + shortened(value) + "\"") + "; " + wanted);
     }
 
-    /** For messages: it may be anything, of any length. */
+    /** Truncates a client's value for use in a message. */
     static String shortened(String value) {
         return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
     }

@@ -6,20 +6,20 @@ import dev.metallbj.crd.MetallbResource;
 import java.util.List;
 import java.util.Map;
 
-/** What is stored at this moment. */
+/** Reads the objects that are currently stored in the cluster. */
 interface StoredObjects {
-    /** The pools of the operator's namespace. */
+    /** Lists the pools in the controller's namespace. */
     List<IPAddressPool> pools() throws UnavailableException;
 
-    /** The advertisements of the operator's namespace. */
+    /** Lists the L2Advertisements in the controller's namespace. */
     List<L2Advertisement> advertisements() throws UnavailableException;
 
-    /** The objects of one of BGP's kinds in the operator's namespace. */
+    /** Lists the objects of one BGP kind in the controller's namespace. */
     <T extends MetallbResource> List<T> bgp(Class<T> kind) throws UnavailableException;
 
-    /** The labels of each node. */
+    /** Returns the labels of each node. */
     List<Map<String, String>> nodeLabels() throws UnavailableException;
 
-    /** Every namespace of the cluster with its labels. */
+    /** Returns the labels of each namespace, by name. */
     Map<String, Map<String, String>> namespaces() throws UnavailableException;
 }

@@ -2,7 +2,7 @@ package dev.metallbj.controller.webhook;
 
 import java.io.Serial;
 
-/** The API server did not tell in time what is stored; the message says what and why. */
+/** Stored objects could not be read from the API server in time. The message names the objects and the cause. */
 final class UnavailableException extends Exception {
     @Serial
     private static final long serialVersionUID = 1;
@@ -11,7 +11,7 @@ final class UnavailableException extends Exception {
         super(message, cause);
     }
 
-    /** The message; never null here. */
+    /** Returns the message, which is never null. */
     String explanation() {
         return String.valueOf(getMessage());
     }

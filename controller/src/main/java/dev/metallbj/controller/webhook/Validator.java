@@ -1,12 +1,12 @@
 package dev.metallbj.controller.webhook;
 
-/** Decides about requests of one kind; on the port's thread. */
+/** Validates admission requests for one kind. Called on the webhook server's threads. */
 @FunctionalInterface
 interface Validator<S> {
     /**
-     * What becomes of the request.
+     * Allows or denies the request.
      *
-     * @throws UnavailableException when what is stored has to be known and cannot be read
+     * @throws UnavailableException if the decision depends on stored objects that cannot be read
      */
     Decision validate(AdmissionRequest<S> request) throws UnavailableException;
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Warnings in the form in which the API server passes them on: each at most 256 characters, 4,096 in all, without control characters (Kubernetes
- * documentation, "Dynamic Admission Control"). Longer ones are continued in the next, and what does not fit is counted. Pure.
+ * Fits warnings to the API server's limits: 256 characters each, 4,096 in total, and no control characters (Kubernetes
+ * documentation, "Dynamic Admission Control"). Long warnings are split, and omitted ones are counted. Pure.
  */
 final class WarningFormatter {
     private static final int MAX_WARNING_LENGTH = 256;
@@ -14,7 +14,7 @@ final class WarningFormatter {
 
     private WarningFormatter() {}
 
-    /** The same, in order, as far as they fit. */
+    /** Returns the warnings that fit, in their original order. */
     static List<String> fit(List<String> warnings) {
         List<String> fitting = new ArrayList<>();
         int left = MAX_TOTAL_LENGTH - omittedNote(warnings.size()).length();
@@ -50,7 +50,7 @@ final class WarningFormatter {
         return parts;
     }
 
-    // At a blank, unless there is none in the second half; never inside a surrogate pair.
+    // Splits at a space if the second half has one, and never inside a surrogate pair.
     private static int cut(String text) {
         int space = text.lastIndexOf(' ', MAX_WARNING_LENGTH);
         if (space > MAX_WARNING_LENGTH / 2) {
@@ -61,7 +61,7 @@ final class WarningFormatter {
                 : MAX_WARNING_LENGTH;
     }
 
-    // They travel in an HTTP header, and one with a line break would be dropped.
+    // Warnings travel in an HTTP header, so one with a line break would be dropped.
     private static String printable(String text) {
         StringBuilder printable = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -27,12 +27,12 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Secrets as MetalLB's controller leaves them: RSA keys in PKCS #1, one host name. */
+/** Builds Secrets like those of MetalLB's controller, with RSA keys in PKCS #1 and one host name. */
 final class MetalLbSecrets {
 
     private MetalLbSecrets() {}
 
-    /** The contents of the Secret, made at {@code now} and valid for {@code validity}. */
+    /** Returns the data of a Secret that was issued at {@code now}. */
     static Map<String, String> secret(String hostName, Instant now, Duration validity) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is done with the Secret, over twenty years of a clock that is moved by hand, and when something is wrong with it. */
+/** Checks rotation decisions over twenty simulated years, and for invalid Secrets. */
 class RotationStepTest {
 
     private static final ServiceHost HOST = new ServiceHost("metallb-system", "metallb-webhook-service");
     private static final Lifetimes LIFETIMES = Lifetimes.DEFAULT;
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** 11 times this is 275 days, after which a serving certificate has 90 left. */
+    /** Eleven steps are 275 days, after which a serving certificate has 90 days left. */
     private static final Duration LOOKS = Duration.ofDays(25);
 
     private final CertificateIssuer issuer = new CertificateIssuer(HOST, LIFETIMES);

@@ -32,7 +32,7 @@ import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.junit.jupiter.api.Test;
 
-/** What is in the certificates, and what is taken over from a Secret. */
+/** Checks the content of issued certificates, and the adoption of existing Secrets. */
 class WebhookKeysTest {
 
     private static final ServiceHost HOST = new ServiceHost("metallb-system", "metallb-webhook-service");
@@ -124,7 +124,7 @@ class WebhookKeysTest {
             PortProbe.check(port.port(), keys.authority(), HOST.name());
         }
 
-        // Its authority goes on signing.
+        // MetalLB's CA signs the next serving certificate.
         WebhookKeys next = issuer.serving(keys.authority(), now);
         next.check(HOST, now);
         try (HttpPort port = open(next)) {

@@ -20,7 +20,7 @@ class TermTest {
 
     private static final long SECOND = 1_000_000_000;
 
-    /** Near its overflow: the clock's zero means nothing. */
+    /** Close to overflow, because a monotonic clock has an arbitrary origin. */
     private long now = Long.MAX_VALUE - 5 * SECOND;
 
     private int requests;

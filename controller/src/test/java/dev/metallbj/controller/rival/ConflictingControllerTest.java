@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConflictingControllerTest {
-    /** What a person has to type depends on what keeps the Pod alive. */
+    /** The suggested command depends on what owns the Pod. */
     @ParameterizedTest
     @CsvSource({
         "one, controller, false, kubectl -n lb delete deployment/controller (",

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The configurations of {@code pools.json}, applied object by object: refused is what the original refuses, and what stays is a configuration. */
+/**
+ * Applies the configurations in {@code pools.json} one object at a time. The webhook must deny what MetalLB denies, and
+ * the allowed objects must form a valid configuration.
+ */
 class AdmissionVectorsTest {
     private static final String DUPLICATE_NAME =
             "a second object of one name: the API server itself says AlreadyExists";
 
-    /** What the message of a refusal must contain, by the class of the original's error. */
+    /** The text that a denial must contain, by the class of MetalLB's error. */
     private static final Map<String, String> WORDS = Map.ofEntries(
             Map.entry("overlap", "overlaps"),
             Map.entry("noAddresses", "spec.addresses is empty"),
@@ -64,7 +67,7 @@ class AdmissionVectorsTest {
         System.out.println("pools.json, admission: " + accepted + " accepted, " + refused + " refused");
     }
 
-    /** The refusals. */
+    /** Returns the denial messages. */
     private static List<String> apply(Webhook webhook, String id, JsonNode configuration) {
         List<String> messages = new ArrayList<>();
         webhook.pools.clear();

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which advertisements may be stored, what is said about them, and the kinds that are only stored. */
+/** Checks which L2Advertisements are allowed, and their warnings. */
 class AdvertisementValidatorTest {
     private final Webhook webhook = new Webhook();
 
@@ -66,7 +66,7 @@ class AdvertisementValidatorTest {
                 .allowed());
     }
 
-    /** As in the users' repository: a default advertisement in one folder, one with limits for the same pool in another. */
+    /** A common setup: a default advertisement, and a restricted one for the same pool in another directory. */
     @Test
     void warnsThatADefaultAdvertisementOverridesRestrictions() throws IOException {
         webhook.pool("default-pool", "{addresses: [192.0.2.0/28]}");
@@ -80,7 +80,7 @@ class AdvertisementValidatorTest {
                                 + " default-pool, which L2Advertisement default-l2-advertisement announces without restrictions"),
                 applyFile("gitops/layer2-options/l2advertisement.yaml", "example")
                         .warnings());
-        // In the other order.
+        // Applies the same objects in reverse order.
         webhook.advertisements.remove("default-l2-advertisement");
         assertEquals(
                 List.of("L2Advertisement metallb-system/default-l2-advertisement: announces pool default-pool"
@@ -128,7 +128,7 @@ class AdvertisementValidatorTest {
                 webhook.advertisement("x", "{}").warnings());
     }
 
-    /** As the chart renders it. */
+    /** Uses the configuration that the chart renders. */
     private static String manifest() throws IOException {
         return Arrays.stream(Files.readString(Path.of("../deploy/metallb.yaml")).split("(?m)^---$"))
                 .filter(document -> document.contains("kind: ValidatingWebhookConfiguration"))
@@ -136,7 +136,7 @@ class AdvertisementValidatorTest {
                 .orElseThrow();
     }
 
-    /** Whatever the manifest sends here is answered, and so is what MetalLB's own configuration sends. */
+    /** Every path in this project's manifest and in MetalLB's webhook configuration must be served. */
     @Test
     void theManifestNamesPathsThatExist() throws IOException {
         TreeSet<String> paths = new TreeSet<>();
@@ -148,7 +148,7 @@ class AdvertisementValidatorTest {
                 .handlers()
                 .keySet());
         assertTrue(handled.containsAll(paths), paths + " and " + handled);
-        paths.add("/validate-metallb-io-v1beta1-bgppeer"); // of MetalLB 0.13
+        paths.add("/validate-metallb-io-v1beta1-bgppeer"); // Used by MetalLB 0.13.
         assertEquals(paths, handled);
     }
 

@@ -14,7 +14,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** An API server that does not answer; the real one is in the lab's tests. */
+/** Checks reads from an unresponsive API server. The lab's tests cover a real one. */
 class ApiStoredObjectsTest {
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that are none: each gets an HTTP error with a message that a person can act on, and the next request is answered as ever. */
+/** Checks that a malformed request gets an actionable HTTP error and does not affect the next request. */
 class BadRequestsTest {
     private static final Map<String, Object> POOL =
             Webhook.object("IPAddressPool", "p", SYSTEM, Webhook.json("{addresses: [192.0.2.0/28]}"));

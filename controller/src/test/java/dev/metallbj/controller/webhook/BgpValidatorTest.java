@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The webhooks for the kinds of BGP, on a real port. Which values are wrong: {@code BgpConfigVectorsTest}. */
+/** Tests the BGP webhooks on a real port. {@code BgpConfigVectorsTest} covers invalid field values. */
 class BgpValidatorTest {
     private static final String PEER = "{myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, %s}";
 

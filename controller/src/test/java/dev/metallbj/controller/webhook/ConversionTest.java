@@ -19,11 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The webhook that converts BGPPeers, on a real port. What the API server makes of it: {@code RotationIT} of the lab. */
+/** Tests the BGPPeer conversion webhook on a real port. {@code RotationIT} tests it with an API server. */
 class ConversionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Everything that a conversion could spoil: fields of one version only, large and broken numbers, texts, empty things, null. */
+    /**
+     * Values that a conversion could corrupt: version-specific fields, large and fractional numbers, strings, empty
+     * values and null.
+     */
     private static final String REST = """
             "kind": "BGPPeer", "metadata": {"name": "router", "annotations": {"a": "\\u00fc \\" \\\\ \\n"}, "generation": 9007199254740993},
             "spec": {"myASN": 4294967295, "peerAddress": "2001:db8::1", "keepaliveTime": "30s", "weight": 0.1, "big": 12345678901234567890,

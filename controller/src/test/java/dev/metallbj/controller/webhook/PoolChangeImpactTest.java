@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Changes and deletions of pools that take addresses in use: allowed, and the Services are named. */
+/** Checks that pool changes that remove assigned IPs are allowed, with warnings that name the Services. */
 class PoolChangeImpactTest {
     private final Webhook webhook = new Webhook();
 
@@ -188,7 +188,7 @@ class PoolChangeImpactTest {
         assertEquals("and 9990 more Services", warnings.getLast());
     }
 
-    /** Of this thread, which the other builds on the machine do not lengthen. */
+    /** Uses this thread's CPU time, which does not depend on the machine's load. */
     private long cpuMillis(Config before, Config after, int moving) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadCpuTime();
@@ -218,7 +218,7 @@ class PoolChangeImpactTest {
         String before = Webhook.text(webhook.stored("p").getSpec());
         Answer answer = webhook.pool("p", spec);
         assertTrue(answer.allowed(), answer::toString);
-        // Back again, so that each change starts from the same.
+        // Restores the pool, so that each change starts from the same state.
         webhook.pool("p", before);
         return answer.warnings();
     }

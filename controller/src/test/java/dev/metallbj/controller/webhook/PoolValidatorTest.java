@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which pools may be stored, and what is said about them. */
+/** Checks which pools are allowed, and their warnings. */
 class PoolValidatorTest {
     private static final String OUTSIDE =
             "IPAddressPool shop/p: metadata.namespace \"shop\" is not the controller's namespace, so"
@@ -128,7 +128,7 @@ class PoolValidatorTest {
     void deniesPoolsInOtherNamespaces() {
         Answer answer = webhook.pool("p", "shop", "{addresses: [192.0.2.0/28]}");
         assertEquals(OUTSIDE, answer.message());
-        // What is there from earlier can be cleaned up.
+        // An existing pool in another namespace can still be cleaned up.
         Map<String, Object> object =
                 Webhook.object("IPAddressPool", "p", "shop", Webhook.json("{addresses: [192.0.2.0/28]}"));
         assertAllowed(webhook.review(POOLS, "IPAddressPool", object, Optional.of(object)));
@@ -144,7 +144,7 @@ class PoolValidatorTest {
         Webhook donor = webhook;
         assertAllowed(donor.pool("a", "{addresses: [192.0.2.0/28]}"));
         assertAllowed(donor.pool("b", "{addresses: [198.51.100.0/28]}"));
-        // As if stored while there was no webhook.
+        // Simulates pools that were stored while the webhook was off.
         donor.pools.put("c", donor.stored("b"));
         String warning = "IPAddressPool metallb-system/new will have no effect until this is corrected: IPAddressPool"
                 + " metallb-system/b: metadata.name \"b\" is also the name of another pool; rename one";
@@ -155,7 +155,7 @@ class PoolValidatorTest {
 
         donor.stored("b").setSpec(donor.stored("a").getSpec());
         assertAllowed(donor.deletePool("new"));
-        // Neither labels nor finalizers are held up; every other change has to correct it.
+        // Changes to labels and finalizers are allowed. Any other change must fix the pool.
         assertAllowed(donor.pool("b", "{addresses: [192.0.2.0/28]}"));
         assertRefused(donor.pool("b", "{addresses: [192.0.2.0/28], autoAssign: false}"), "overlaps");
         assertAllowed(donor.pool("b", "{addresses: [198.51.100.0/28], autoAssign: false}"));
@@ -185,7 +185,7 @@ class PoolValidatorTest {
         Answer answer = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
         assertEquals(500, answer.code());
         assertEquals(webhook.outage, answer.message());
-        // A deletion is never held up.
+        // A deletion is never denied.
         webhook.service("shop", "web", 0, Map.of(), "192.0.2.1");
         Answer deletion = webhook.deletePool("p");
         assertTrue(deletion.allowed());

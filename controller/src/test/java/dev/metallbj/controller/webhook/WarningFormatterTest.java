@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the API server passes on of a warning. */
+/** Checks that warnings fit the API server's limits. */
 class WarningFormatterTest {
     @Test
     void leavesShortWarningsUnchanged() {

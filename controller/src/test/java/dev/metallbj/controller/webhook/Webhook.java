@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The webhooks on a real port of the loopback interface, over objects in memory, and a client that applies objects as the API server would. */
+/** Serves the webhooks on a loopback port over in-memory objects, and sends reviews as the API server does. */
 final class Webhook implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
     static final String POOLS = "/validate-metallb-io-v1beta1-ipaddresspool";
@@ -51,7 +51,7 @@ final class Webhook implements AutoCloseable {
     final List<Map<String, String>> nodeLabels = new ArrayList<>();
     final List<Service> services = new ArrayList<>();
     final Map<IpAddress, String> nodes = new HashMap<>();
-    /** Not empty = nothing can be read, for this reason. */
+    /** If not empty, every read fails with this message. */
     String outage = "";
 
     private final HttpServer server;
@@ -74,10 +74,10 @@ final class Webhook implements AutoCloseable {
     }
 
     /**
-     * What was answered.
+     * The webhook's response.
      *
-     * @param code of HTTP
-     * @param message of the refusal or of the failure; empty when allowed
+     * @param code the HTTP status code
+     * @param message the reason for a denial or failure, or empty if the request was allowed
      */
     record Answer(int code, boolean allowed, String message, List<String> warnings, String body) {}
 
@@ -122,7 +122,7 @@ final class Webhook implements AutoCloseable {
         }
     }
 
-    /** A pool as it is stored. */
+    /** Builds a stored pool. */
     IPAddressPool stored(String name) {
         return requireNonNull(pools.get(name));
     }
@@ -135,7 +135,7 @@ final class Webhook implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** Applies a pool of the operator's namespace; if allowed, it is stored. */
+    /** Submits a pool in the controller's namespace, and stores it if it is allowed. */
     Answer pool(String name, String spec) {
         return pool(name, SYSTEM, spec);
     }
@@ -156,7 +156,7 @@ final class Webhook implements AutoCloseable {
         return answer;
     }
 
-    /** Applies an advertisement of the operator's namespace; if allowed, it is stored. */
+    /** Submits an L2Advertisement in the controller's namespace, and stores it if it is allowed. */
     Answer advertisement(String name, String spec) {
         L2Advertisement before = advertisements.get(name);
         Map<String, Object> object = object("L2Advertisement", name, SYSTEM, json(spec));
@@ -167,7 +167,7 @@ final class Webhook implements AutoCloseable {
         return answer;
     }
 
-    /** Applies an object of BGP in the operator's namespace; if allowed, it is stored. */
+    /** Submits a BGP object in the controller's namespace, and stores it if it is allowed. */
     Answer bgp(Class<? extends MetallbResource> type, String name, String spec) {
         String kind = type.getSimpleName();
         Map<String, Object> object = object(kind, name, SYSTEM, json(spec));
@@ -182,7 +182,7 @@ final class Webhook implements AutoCloseable {
         return "/validate-metallb-io-v1beta1-" + kind.toLowerCase(Locale.ROOT);
     }
 
-    /** A Service with one port and these addresses, as last seen. */
+    /** A cached Service with one port and these IPs. */
     Service service(String namespace, String name, int second, Map<String, String> annotations, String... ips) {
         Service service = new Service();
         service.setMetadata(new ObjectMetaBuilder()
@@ -227,7 +227,7 @@ final class Webhook implements AutoCloseable {
         return review(path, kind, Optional.of(object), before);
     }
 
-    /** Posts a review; without {@code object} a DELETE, with both an UPDATE. */
+    /** Posts a review: a DELETE if {@code object} is absent, and an UPDATE if both objects are given. */
     Answer review(
             String path, String kind, Optional<Map<String, Object>> object, Optional<Map<String, Object>> before) {
         String operation = object.isEmpty() ? "DELETE" : before.isEmpty() ? "CREATE" : "UPDATE";

@@ -5,27 +5,30 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One replica's view of the Lease: whether it leads, and what it does next. All times are nanoseconds of one monotonic clock.
+ * Decides whether this replica is the leader and which request it sends next. All times are nanoseconds of one
+ * monotonic clock.
  *
- * <p>Why two replicas never have a licence at the same time: a leader's runs from the start of the request by which it renewed, for the renew
- * deadline. Another one waits for the whole duration after it first saw that renewal, which is later than that start, and then replaces
- * exactly what it saw, which fails if there was another renewal. The duration is longer than the deadline.
+ * <p>Two replicas never hold a write permit at the same time. The leader's permit lasts for the renew deadline, counted
+ * from when it sent its last renewal. Another replica observes that renewal later and then waits for the whole Lease
+ * duration, which is longer than the deadline. Its write is conditional on the observed resourceVersion, so it fails if
+ * the leader has renewed again.
  */
 public final class LeaseMachine {
 
-    /** A conflict means that others write too; who looks again at once has seen it. After more of them it is paced. */
+    /** One immediate read usually resolves a conflict. After this many in a row, retries are rate-limited. */
     private static final int MAX_IMMEDIATE_RETRIES = 3;
 
     private final String identity;
     private final LeaseSettings settings;
 
     private Optional<ObservedLease> lease = Optional.empty();
-    // Of what is known, the deletion of the Lease included.
+    // The latest known resourceVersion, which may be that of the Lease's deletion.
     private String version = "";
-    // Whether what is known may be built upon; otherwise the Lease is read first.
+    // If false, the Lease must be read before it is written.
     private boolean upToDate;
     private long observedAt;
-    // The last record of another holder, and when it may be replaced. Both outlive the Lease, because its holder does.
+    // The last record of another holder, and when it expires. Both are kept when the Lease is deleted, because its
+    // holder may still be writing.
     private Optional<LeaseRecord> foreignRecord = Optional.empty();
     private OptionalLong blockedUntil = OptionalLong.empty();
 
@@ -41,9 +44,9 @@ public final class LeaseMachine {
     private boolean steppedDown;
 
     /**
-     * Knows nothing yet: reads first.
+     * Creates a state machine whose first step is a read.
      *
-     * @param identity of this replica; the same one after a restart takes its own Lease back at once
+     * @param identity this replica's name; after a restart, the same identity reacquires its Lease immediately
      */
     public LeaseMachine(String identity, LeaseSettings settings, long now) {
         this.identity = identity;
@@ -52,7 +55,7 @@ public final class LeaseMachine {
         this.nextRequestAt = now;
     }
 
-    /** What to do now. A request is returned once, and no other one before it was answered. */
+    /** Returns the next step. After a request, it returns only waits until the request's result is reported. */
     public Step next(long now) {
         expire(now);
         if (steppedDown || requestInFlight) {
@@ -72,46 +75,45 @@ public final class LeaseMachine {
         return upToDate && mayTake ? new Step.Write(lease) : new Step.Read();
     }
 
-    /** Whether this replica leads, at the time of the last call that had one. */
+    /** Returns whether this replica was the leader at the most recent time passed to this object. */
     public boolean leads() {
         return leading;
     }
 
-    /** Counts the terms from 1: a renewal that came too late begins another one. Meaningful while it leads. */
+    /** Returns the leader's term number, starting at 1. A renewal after the deadline starts a new term. */
     public int term() {
         return term;
     }
 
-    /** Whether an answer is waited for. */
     public boolean isRequestInFlight() {
         return requestInFlight;
     }
 
-    /** The start of the request by which the Lease was renewed last. Meaningful while it leads. */
+    /** Returns when the leader sent its last successful renewal. */
     public long renewed() {
         return renewed;
     }
 
-    /** Whether there is a Lease, whoever holds it, as far as is known. */
+    /** Returns whether the Lease existed when it was last observed. */
     public boolean leaseExists() {
         return lease.isPresent();
     }
 
-    /** Who else holds the Lease, as far as is known. */
+    /** Returns the last observed holder, if that is another replica. */
     public Optional<String> otherHolder() {
         return lease.map(seen -> seen.record().holder())
                 .filter(holder -> !holder.isEmpty() && !holder.equals(identity));
     }
 
-    /** What {@link ObservedLease#lastWrite} said last. */
+    /** Returns the last observed {@link ObservedLease#lastWrite}. */
     public Optional<String> lastWrite() {
         return lease.flatMap(ObservedLease::lastWrite);
     }
 
-    /** The Lease was read. */
+    /** Handles the response to a read. */
     public void read(Optional<ObservedLease> response, long now) {
         requestInFlight = false;
-        if (!noticedSinceStart) { // otherwise the answer may be the older one of the two
+        if (!noticedSinceStart) { // Otherwise, the watch event may be newer than this response.
             version = response.map(ObservedLease::resourceVersion).orElse(version);
             observe(response, now);
         }
@@ -121,14 +123,14 @@ public final class LeaseMachine {
         expire(now);
     }
 
-    /** The Lease was written, and is ours unless the answer took too long. */
+    /** Handles a successful write. This replica is then the leader, unless the response came too late. */
     public void written(ObservedLease response, long now) {
         requestInFlight = false;
         expire(now);
         nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         if (noticedSinceStart
                 && ObservedLease.isNewer(version, response.resourceVersion()).orElse(true)) {
-            upToDate = false; // changed since by somebody else, or not comparable
+            upToDate = false; // The Lease has changed since, or the versions cannot be compared.
             return;
         }
         conflicts = 0;
@@ -142,7 +144,7 @@ public final class LeaseMachine {
         expire(now);
     }
 
-    /** The Lease is not what the request was to replace (409), or is gone (404), or exists already. */
+    /** Handles a write that failed because the Lease was changed or created (409), or deleted (404). */
     public void conflict(long now) {
         requestInFlight = false;
         upToDate = noticedSinceStart;
@@ -153,25 +155,21 @@ public final class LeaseMachine {
         expire(now);
     }
 
-    /** A request had no answer, or one that does not help. Whether it was carried out is unknown: the next one finds out. */
+    /** Handles any other failure. The next request reveals whether the failed one took effect. */
     public void failed(long now) {
         requestInFlight = false;
         nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         expire(now);
     }
 
-    /** The watch shows a state of the Lease; older ones than known are ignored. */
+    /** Handles a watch event for the Lease. Stale events are ignored. */
     public void noticed(ObservedLease update, long now) {
         if (acceptVersion(update.resourceVersion())) {
             observe(Optional.of(update), now);
         }
     }
 
-    /**
-     * The watch shows that the Lease was deleted.
-     *
-     * @param resourceVersion of the deletion
-     */
+    /** Handles a watch event for the deletion of the Lease, given the deletion's resourceVersion. */
     public void vanished(String resourceVersion, long now) {
         if (acceptVersion(resourceVersion)) {
             observe(Optional.empty(), now);
@@ -179,13 +177,13 @@ public final class LeaseMachine {
         }
     }
 
-    /** Steps down for good: nothing is requested from now on. */
+    /** Steps down permanently. No further requests are sent. */
     public void stepDown() {
         leading = false;
         steppedDown = true;
     }
 
-    /** What to release: the Lease, if it is ours as far as is known. */
+    /** Returns the Lease if this replica held it when it was last observed. */
     public Optional<ObservedLease> ours() {
         return lease.filter(seen -> seen.record().holder().equals(identity));
     }
@@ -211,7 +209,7 @@ public final class LeaseMachine {
         observedAt = now;
         if (seen.isEmpty()) {
             if (disappeared && !leading) {
-                // Whoever deletes a Lease does not end its holder, and that may be one that was never seen here.
+                // Deleting a Lease does not stop its holder, which may be a replica that was never observed.
                 blockedUntil = OptionalLong.of(now + settings.duration().toNanos());
             }
             return;

@@ -3,24 +3,25 @@ package dev.metallbj.controller.lease.state;
 import java.util.Optional;
 
 /**
- * What a Lease says. Times are texts of the holder's own clock: they are shown, and compared for being the same, never reckoned with.
+ * The spec of a Lease. Its timestamps come from the holder's clock, so they are only compared for equality. In an
+ * invalid Lease, any string can be empty.
  *
- * @param holder empty = nobody: released, or never taken
- * @param durationSeconds how long others wait after the last renewal that they saw; 0 or less = broken
- * @param acquireTime when the holder took it; may be empty in a broken Lease, as all texts
- * @param renewTime of the last renewal
- * @param transitions how often it went from one holder to another
+ * @param holder the leader's identity, or empty if the Lease is free
+ * @param durationSeconds how long other replicas wait after they observe a renewal; invalid unless positive
+ * @param acquireTime when the holder acquired the Lease
+ * @param renewTime when the holder last renewed it
+ * @param transitions how often the holder has changed
  */
 public record LeaseRecord(String holder, int durationSeconds, String acquireTime, String renewTime, int transitions) {
 
-    /** client-go's, in a Lease that is released. */
+    /** The duration that client-go writes into a released Lease. */
     private static final int RELEASED_SECONDS = 1;
 
     /**
-     * What is written to take or renew it.
+     * Returns the record that acquires or renews the Lease.
      *
-     * @param before what it said; empty = there is none yet
-     * @param now the wall clock's time as text, another one at each call
+     * @param before the current record, or empty if the Lease does not exist
+     * @param now the wall-clock timestamp, which must differ in each call
      */
     public static LeaseRecord taken(Optional<LeaseRecord> before, String identity, LeaseSettings settings, String now) {
         int transitions = before.map(LeaseRecord::transitions).orElse(0);
@@ -33,7 +34,7 @@ public record LeaseRecord(String holder, int durationSeconds, String acquireTime
         return new LeaseRecord(identity, settings.seconds(), now, now, next);
     }
 
-    /** What is written to give it back. */
+    /** Returns the record that releases the Lease. */
     public LeaseRecord released(String now) {
         return new LeaseRecord("", RELEASED_SECONDS, now, now, Math.max(0, transitions));
     }

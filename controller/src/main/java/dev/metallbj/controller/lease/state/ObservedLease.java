@@ -3,15 +3,15 @@ package dev.metallbj.controller.lease.state;
 import java.util.Optional;
 
 /**
- * A Lease as the API server had it.
+ * A Lease as returned by the API server.
  *
- * @param resourceVersion of this state; a write with it is refused when there is another
- * @param record what it says
- * @param lastWrite the highest resource version among the Services that leaders wrote, as far as they have said; empty = none said
+ * @param resourceVersion the precondition for the next write
+ * @param record the Lease's spec
+ * @param lastWrite the highest resourceVersion of a Service that a leader has recorded in the Lease, if any
  */
 public record ObservedLease(String resourceVersion, LeaseRecord record, Optional<String> lastWrite) {
 
-    /** Whether the version was made after the other. Not numbers = not comparable = empty. */
+    /** Returns whether {@code version} is newer than {@code other}, or empty if they are not numeric. */
     static Optional<Boolean> isNewer(String version, String other) {
         try {
             return Optional.of(Long.parseLong(version) > Long.parseLong(other));

@@ -2,23 +2,24 @@ package dev.metallbj.controller.lease.state;
 
 import java.util.Optional;
 
-/** What to do next. */
+/** The next action of leader election. */
 public sealed interface Step {
 
-    /** Reads the Lease; the answer goes to {@link LeaseMachine#read} or {@link LeaseMachine#failed}. */
+    /** Reads the Lease. Report the result to {@link LeaseMachine#read} or {@link LeaseMachine#failed}. */
     record Read() implements Step {}
 
     /**
-     * Takes or renews the Lease; the answer goes to {@link LeaseMachine#written}, {@link LeaseMachine#conflict} or {@link LeaseMachine#failed}.
+     * Acquires or renews the Lease. Report the result to {@link LeaseMachine#written}, {@link LeaseMachine#conflict} or
+     * {@link LeaseMachine#failed}.
      *
-     * @param before what is replaced, and only that; empty = it is created
+     * @param before the version to replace, or empty to create the Lease
      */
     record Write(Optional<ObservedLease> before) implements Step {}
 
     /**
-     * Nothing, unless there is news.
+     * Waits for a response or a watch event.
      *
-     * @param nanos how long, above 0
+     * @param nanos the longest wait, which is positive
      */
     record Wait(long nanos) implements Step {}
 }

@@ -1,10 +1,9 @@
 /**
- * What to do with the Lease: a state machine, and what is written.
+ * Leader election as a state machine.
  *
- * <p>Owns: what was seen of the Lease and when, whether this process leads, and when which request is due. Pure: no I/O, no clock, no threads; time
- * comes in as monotonic nanoseconds of this machine, and those of two machines are never compared. One thread calls. Must not know: how a
- * request is made, and what a leader does. What is written is what client-go's leader election
- * writes, so that {@code kubectl} and people read it as usual.
+ * <p>This package tracks the observed Lease, whether this process is the leader, and which request is due. It is pure
+ * and runs on one thread. Times are monotonic nanoseconds, and times from different machines are never compared. The
+ * Lease has the same fields as in client-go's leader election.
  */
 @NullMarked
 package dev.metallbj.controller.lease.state;

@@ -12,15 +12,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two or three replicas in a bad world: messages late by half a minute or lost, clocks that differ, processes that stand still, crash, restart. At no
- * instant may two of them write, nor may one begin to while a write of another may still be under way.
+ * Simulates two or three replicas with lost messages, delays of up to 30 s, clock drift, pauses, crashes and restarts.
+ * Two replicas must never be allowed to write at once, and none may start a write while another replica's write could
+ * still be in flight.
  */
 class LeaseHistoryTest {
 
     private static final int HISTORIES = 250;
     private static final long LENGTH = 300 * SECONDS;
 
-    /** When the last write that an identity was ever allowed must have ended; by identity, because it outlives a crash. */
+    /** When each identity's last permitted write must have ended. A write can outlive a crashed process. */
     private final Map<String, Long> busyUntil = new HashMap<>();
 
     private Optional<String> leader = Optional.empty();
@@ -40,7 +41,7 @@ class LeaseHistoryTest {
         assertTrue(total > 5 * HISTORIES, "the leader hardly ever changed: " + total);
     }
 
-    /** Replicas that have seen a leader respect its term, whatever happens when the Lease is deleted; a new one could not know of it. */
+    /** Replicas that have observed a leader respect its term after the Lease is deleted. A new replica could not. */
     @Test
     void deletingTheLeaseDoesNotElectASecondLeader() {
         for (long seed = 1; seed <= HISTORIES; seed++) {
@@ -69,7 +70,7 @@ class LeaseHistoryTest {
         }
     }
 
-    /** A good world with a leader. */
+    /** Creates a fault-free simulation that has a leader. */
     private void begin(long seed) {
         busyUntil.clear();
         leader = Optional.empty();
@@ -121,14 +122,14 @@ class LeaseHistoryTest {
 
     private void stop(SimulatedReplica one) {
         one.stop();
-        // It waited for its writes before it released.
+        // A replica waits for its writes before it releases the Lease.
         busyUntil.put(one.identity(), world.now());
         check();
     }
 
     private void heal() {
         world.trouble = 0;
-        // Over the longest pause and the longest delay of a message, and a whole term after that.
+        // Covers the longest pause, the longest message delay and one full term.
         world.runUntil(world.now() + 40 * SECONDS);
         world.replicas.stream().filter(one -> !one.isRunning()).forEach(one -> one.restart(one.identity()));
         world.runUntil(world.now() + 40 * SECONDS);

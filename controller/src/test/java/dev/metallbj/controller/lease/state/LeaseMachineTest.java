@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** One replica, step by step, with times in milliseconds. */
+/** Drives one replica step by step. Times are in milliseconds. */
 class LeaseMachineTest {
 
     private static final LeaseSettings SETTINGS = LeaseSettings.DEFAULT;
     private static final String US = "controller-a";
     private static final String OTHER = "controller-b";
 
-    /** Far from 0: the clock's zero means nothing. */
+    /** Far from zero, because a monotonic clock has an arbitrary origin. */
     private static final long ZERO = Long.MAX_VALUE - 5_000_000_000L;
 
     private final LeaseMachine machine = new LeaseMachine(US, SETTINGS, at(0));

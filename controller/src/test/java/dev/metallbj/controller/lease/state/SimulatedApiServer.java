@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * An API server with one Lease, a network that delays and loses, and replicas whose clocks differ: all in virtual time, in nanoseconds that none
- * of the replicas knows.
+ * Simulates an API server with one Lease, and a network that delays and loses messages. It runs in virtual nanoseconds,
+ * which the replicas see only through their own drifting clocks.
  */
 final class SimulatedApiServer {
 
@@ -20,12 +20,11 @@ final class SimulatedApiServer {
 
     private record Event(long time, long number, Runnable what) {}
 
-    /** What the network does to a message. */
     private static final long LOST = -1;
 
     final Random random;
     final List<SimulatedReplica> replicas = new ArrayList<>();
-    /** From 0 (a good network) to 1; while it is above 0, messages are delayed by up to half a minute, and lost. */
+    /** From 0 (no faults) to 1. Above 0, messages can be lost or delayed by up to 30 s. */
     double trouble;
 
     private final PriorityQueue<Event> agenda =
@@ -36,7 +35,7 @@ final class SimulatedApiServer {
     private long revision = 100;
     private Optional<ObservedLease> lease = Optional.empty();
 
-    /** @param afterEach is called after everything that happens */
+    /** Calls {@code afterEach} after every simulated event. */
     SimulatedApiServer(long seed, Runnable afterEach) {
         this.random = new Random(seed);
         this.afterEach = afterEach;
@@ -58,7 +57,7 @@ final class SimulatedApiServer {
         at(now + nanos, what);
     }
 
-    /** Lets everything happen that is due until then. */
+    /** Runs all events that are due up to the given time. */
     void runUntil(long end) {
         while (!agenda.isEmpty() && agenda.peek().time <= end) {
             Event next = agenda.remove();
@@ -69,7 +68,7 @@ final class SimulatedApiServer {
         now = end;
     }
 
-    /** Sends a message over the network; it may never arrive. */
+    /** Sends a message, which may be lost. */
     void send(Runnable arrival) {
         long delay = delay();
         if (delay != LOST) {
@@ -88,13 +87,12 @@ final class SimulatedApiServer {
         return (long) ((0.2 + random.nextDouble() * 10) * MILLIS);
     }
 
-    /** Answers a read. */
     void read(Consumer<Optional<ObservedLease>> answer) {
         Optional<ObservedLease> read = lease;
         send(() -> answer.accept(read));
     }
 
-    /** Does a write, if the Lease is still what it is to replace, and answers; nothing = conflict. */
+    /** Writes the Lease if it is unchanged. An empty response means a conflict. */
     void write(Optional<ObservedLease> before, LeaseRecord record, Consumer<Optional<ObservedLease>> answer) {
         Optional<ObservedLease> after = Optional.empty();
         if (before.map(ObservedLease::resourceVersion).equals(lease.map(ObservedLease::resourceVersion))) {
@@ -104,7 +102,7 @@ final class SimulatedApiServer {
         send(() -> answer.accept(result));
     }
 
-    /** Somebody deletes the Lease by hand. */
+    /** Simulates a user who deletes the Lease. */
     void delete() {
         if (lease.isPresent()) {
             change(Optional.empty());
@@ -122,7 +120,7 @@ final class SimulatedApiServer {
         return lease;
     }
 
-    /** How many replicas may write now. */
+    /** Counts the replicas that may write now. */
     long licensed() {
         return replicas.stream().filter(SimulatedReplica::mayWrite).count();
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One process: the machine, a clock of its own, and the fate of its requests. It can stand still, end and come back. */
+/** A simulated controller process with its own clock. It can be paused, stopped and restarted. */
 final class SimulatedReplica {
 
     private final SimulatedApiServer world;
@@ -15,7 +15,7 @@ final class SimulatedReplica {
     private String identity;
     private LeaseMachine machine;
     private boolean running = true;
-    // A process that has ended leaves messages behind that nobody waits for.
+    // Responses to a previous process must be ignored.
     private int life;
     private int turn;
     private int request;
@@ -41,7 +41,7 @@ final class SimulatedReplica {
         return running;
     }
 
-    /** Whether a write may begin now; also while it stands still, because it may go on at any moment. */
+    /** Returns whether a write may start now. A paused process counts, because it can resume at any moment. */
     boolean mayWrite() {
         return running
                 && machine.leads()
@@ -49,14 +49,14 @@ final class SimulatedReplica {
                         < SimulatedApiServer.SETTINGS.renewDeadline().toNanos();
     }
 
-    /** The world's time at which the last licence runs out. */
+    /** Returns the simulation time at which the last write permit expires. */
     long licenceEnd() {
         long left =
                 machine.renewed() + SimulatedApiServer.SETTINGS.renewDeadline().toNanos() - clock();
         return world.now() + (long) (left / rate);
     }
 
-    /** SIGSTOP: what arrives meanwhile is met afterwards, in any order. */
+    /** Simulates SIGSTOP. Messages that arrive during the pause are handled afterwards, in any order. */
     void pause(long nanos) {
         if (paused) {
             return;
@@ -71,13 +71,13 @@ final class SimulatedReplica {
         });
     }
 
-    /** SIGKILL. */
+    /** Simulates SIGKILL. */
     void crash() {
         running = false;
         life++;
     }
 
-    /** A new process; the same identity is one of a container that was restarted in its Pod. */
+    /** Starts a new process. Reusing the identity simulates a container restart within the same Pod. */
     void restart(String name) {
         life++;
         running = true;
@@ -86,7 +86,7 @@ final class SimulatedReplica {
         turn();
     }
 
-    /** SIGTERM: steps down, then releases. */
+    /** Simulates SIGTERM: steps down and then releases the Lease. */
     void stop() {
         machine.stepDown();
         Optional<ObservedLease> ours = machine.ours();
@@ -135,7 +135,7 @@ final class SimulatedReplica {
         }
     }
 
-    /** An answer that is met at most once, and not after the request's time limit. */
+    /** A response that is handled at most once, and not after the request's timeout. */
     private <T> Consumer<T> awaited(Consumer<T> taken) {
         int number = ++request;
         int born = life;
@@ -180,7 +180,7 @@ final class SimulatedReplica {
         return identity + "@" + world.now();
     }
 
-    /** Its own monotonic clock. */
+    /** Reads this replica's monotonic clock. */
     private long clock() {
         return offset + (long) (world.now() * rate);
     }
