@@ -47,7 +47,7 @@ public final class AuthorityCheck {
         }
         try {
             WebhookKeys keys = WebhookKeys.read(secret.read().data(), host, now);
-            CaBundle wanted = new CaBundle(List.of(keys.authority().certificate()), Set.of());
+            CaBundle wanted = new CaBundle(List.of(keys.ca().certificate()), Set.of());
             return ours.stream()
                     .filter(webhook -> !wanted.isIn(webhook.caBundle()))
                     .findFirst()

@@ -33,12 +33,12 @@ final class CertificateIssuer {
 
     /** Issues a new CA and a serving certificate signed by it. */
     WebhookKeys all(Instant now) throws GeneralSecurityException {
-        return serving(authority(now), now);
+        return serving(ca(now), now);
     }
 
     /** Issues a new serving certificate signed by an existing CA. */
-    WebhookKeys serving(TlsIdentity authority, Instant now) throws GeneralSecurityException {
-        X509Certificate issuer = authority.certificate();
+    WebhookKeys serving(TlsIdentity ca, Instant now) throws GeneralSecurityException {
+        X509Certificate issuer = ca.certificate();
         KeyPair pair = CertificateWriter.newKey();
         Instant end = now.plus(lifetimes.serving());
         Instant last = WebhookKeys.end(issuer);
@@ -52,22 +52,17 @@ final class CertificateIssuer {
                 now.minus(CLOCK_SKEW_ALLOWANCE),
                 end.isBefore(last) ? end : last,
                 extensions);
-        X509Certificate certificate =
-                CertificateWriter.write(content, issuer.getSubjectX500Principal(), authority.key());
-        return new WebhookKeys(authority, new TlsIdentity(List.of(certificate), pair.getPrivate()));
+        X509Certificate certificate = CertificateWriter.write(content, issuer.getSubjectX500Principal(), ca.key());
+        return new WebhookKeys(ca, new TlsIdentity(List.of(certificate), pair.getPrivate()));
     }
 
-    private TlsIdentity authority(Instant now) throws GeneralSecurityException {
+    private TlsIdentity ca(Instant now) throws GeneralSecurityException {
         KeyPair pair = CertificateWriter.newKey();
         List<byte[]> extensions = new ArrayList<>(CertificateExtensions.ofAuthority());
         extensions.addAll(
                 CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(pair.getPublic())));
         Content content = new Content(
-                CA_SUBJECT,
-                pair.getPublic(),
-                now.minus(CLOCK_SKEW_ALLOWANCE),
-                now.plus(lifetimes.authority()),
-                extensions);
+                CA_SUBJECT, pair.getPublic(), now.minus(CLOCK_SKEW_ALLOWANCE), now.plus(lifetimes.ca()), extensions);
         X509Certificate certificate = CertificateWriter.write(content, CA_SUBJECT, pair.getPrivate());
         return new TlsIdentity(List.of(certificate), pair.getPrivate());
     }

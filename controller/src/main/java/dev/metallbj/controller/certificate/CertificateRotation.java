@@ -184,10 +184,7 @@ public final class CertificateRotation implements AutoCloseable {
             // the winner's CA then reaches the bundles.
             case RotationStep.IssueAll begin -> write(stored, issuer().all(now), begin.problem());
             case RotationStep.RenewServing renew ->
-                write(
-                        stored,
-                        issuer().serving(renew.old().authority(), now),
-                        "the serving certificate is about to expire");
+                write(stored, issuer().serving(renew.old().ca(), now), "the serving certificate is about to expire");
             case RotationStep.RenewAll renew -> renewAll(stored, renew.old(), now);
         };
     }
@@ -198,7 +195,7 @@ public final class CertificateRotation implements AutoCloseable {
                     InterruptedException {
         WebhookKeys next = issuer().all(now);
         // The CA counts as rejected only until it is in the Secret, where other replicas may adopt it.
-        rejected.add(next.authority().certificate());
+        rejected.add(next.ca().certificate());
         trust(List.of(next, old));
         write(stored, next, "the CA certificate is about to expire");
         return next;
@@ -214,7 +211,7 @@ public final class CertificateRotation implements AutoCloseable {
                         "expires", WebhookKeys.end(keys.serving().certificate()).toString())
                 .addKeyValue(
                         "authorityExpires",
-                        WebhookKeys.end(keys.authority().certificate()).toString())
+                        WebhookKeys.end(keys.ca().certificate()).toString())
                 .log("wrote the webhook certificate Secret");
         return keys;
     }
@@ -227,7 +224,7 @@ public final class CertificateRotation implements AutoCloseable {
     private void use(WebhookKeys keys)
             throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException, IOException,
                     InterruptedException {
-        rejected.remove(keys.authority().certificate());
+        rejected.remove(keys.ca().certificate());
         Optional<WebhookKeys> before = inUse;
         if (before.isEmpty()) {
             inUse = Optional.of(keys);
@@ -238,19 +235,17 @@ public final class CertificateRotation implements AutoCloseable {
             inUse = Optional.of(keys);
         }
         if (changed || !isReady) {
-            PortProbe.check(port, keys.authority(), host.name());
+            PortProbe.check(port, keys.ca(), host.name());
         }
     }
 
     /** Adds these CAs to the bundles. During a CA change, waits until every API server has seen the update. */
     private void trust(List<WebhookKeys> keys)
             throws ValidatingWebhookCaInjector.WebhookNotRegisteredException, InterruptedException {
-        List<X509Certificate> authorities = keys.stream()
-                .map(one -> one.authority().certificate())
-                .distinct()
-                .toList();
-        CaBundle wanted = new CaBundle(authorities, rejected);
-        while (injectBundle(wanted) && authorities.size() > 1) {
+        List<X509Certificate> cas =
+                keys.stream().map(one -> one.ca().certificate()).distinct().toList();
+        CaBundle wanted = new CaBundle(cas, rejected);
+        while (injectBundle(wanted) && cas.size() > 1) {
             Thread.sleep(lifetimes.propagation());
         }
     }

@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * The validity periods and renewal times of the certificates. All durations are positive.
  *
- * @param authority the validity of a CA
- * @param authorityLookAhead how long before its expiry a CA is replaced, together with the serving certificate
+ * @param ca the validity of a CA
+ * @param caLookAhead how long before its expiry a CA is replaced, together with the serving certificate
  * @param serving the validity of a serving certificate, which never outlives its CA
  * @param servingLookAhead how long before its expiry a serving certificate is replaced; at most {@code
- *     authorityLookAhead}
+ *     caLookAhead}
  * @param propagation the time allowed for all API servers to see a new CA before it is used
  * @param recheck the longest interval between checks of the Secret and the webhook configuration
  */
 public record Lifetimes(
-        Duration authority,
-        Duration authorityLookAhead,
+        Duration ca,
+        Duration caLookAhead,
         Duration serving,
         Duration servingLookAhead,
         Duration propagation,
@@ -32,10 +32,10 @@ public record Lifetimes(
 
     /** Rejects values with which a new certificate would be due for renewal immediately. */
     public Lifetimes {
-        if (servingLookAhead.compareTo(authorityLookAhead) > 0
+        if (servingLookAhead.compareTo(caLookAhead) > 0
                 || servingLookAhead.compareTo(serving) >= 0
-                || authorityLookAhead.compareTo(authority) >= 0) {
-            throw new IllegalArgumentException("look-ahead too long: " + servingLookAhead + ", " + authorityLookAhead);
+                || caLookAhead.compareTo(ca) >= 0) {
+            throw new IllegalArgumentException("look-ahead too long: " + servingLookAhead + ", " + caLookAhead);
         }
     }
 }

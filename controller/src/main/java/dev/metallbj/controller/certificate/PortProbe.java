@@ -23,16 +23,15 @@ final class PortProbe {
     /**
      * Performs a TLS handshake with a loopback port.
      *
-     * @param authority the only trusted CA
+     * @param ca the only trusted CA
      * @param name the host name that the certificate must contain
      * @throws IOException if the connection or the verification fails
      */
-    static void check(int port, TlsIdentity authority, String name) throws IOException, GeneralSecurityException {
+    static void check(int port, TlsIdentity ca, String name) throws IOException, GeneralSecurityException {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            try (SSLSocket socket =
-                    (SSLSocket) trusting(authority).getSocketFactory().createSocket(plain, name, port, true)) {
+            try (SSLSocket socket = (SSLSocket) trusting(ca).getSocketFactory().createSocket(plain, name, port, true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 socket.setSSLParameters(parameters);
@@ -41,10 +40,10 @@ final class PortProbe {
         }
     }
 
-    private static SSLContext trusting(TlsIdentity authority) throws IOException, GeneralSecurityException {
+    private static SSLContext trusting(TlsIdentity ca) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        trusted.setCertificateEntry("authority", authority.certificate());
+        trusted.setCertificateEntry("authority", ca.certificate());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");

@@ -43,7 +43,7 @@ sealed interface RotationStep {
                     .<RotationStep>map(keys -> new Restore(keys, problem))
                     .orElseGet(() -> new IssueAll(problem));
         }
-        if (isDue(stored.authority().certificate(), lifetimes.authorityLookAhead(), now)) {
+        if (isDue(stored.ca().certificate(), lifetimes.caLookAhead(), now)) {
             return new RenewAll(stored);
         }
         if (isDue(stored.serving().certificate(), lifetimes.servingLookAhead(), now)) {
@@ -54,9 +54,9 @@ sealed interface RotationStep {
 
     /** Returns when the next renewal is due. */
     static Instant due(WebhookKeys keys, Lifetimes lifetimes) {
-        Instant authority = WebhookKeys.end(keys.authority().certificate()).minus(lifetimes.authorityLookAhead());
+        Instant ca = WebhookKeys.end(keys.ca().certificate()).minus(lifetimes.caLookAhead());
         Instant serving = WebhookKeys.end(keys.serving().certificate()).minus(lifetimes.servingLookAhead());
-        return authority.isBefore(serving) ? authority : serving;
+        return ca.isBefore(serving) ? ca : serving;
     }
 
     private static boolean isDue(X509Certificate certificate, Duration lookAhead, Instant now) {

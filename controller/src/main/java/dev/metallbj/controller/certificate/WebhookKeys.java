@@ -25,7 +25,7 @@ import java.util.Set;
  * The content of the certificate Secret: a CA and a serving certificate signed by it, each with its private key. The
  * Secret's keys are the same as in MetalLB. Immutable and pure.
  */
-record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
+record WebhookKeys(TlsIdentity ca, TlsIdentity serving) {
 
     static final String CA_CERTIFICATE = "ca.crt";
     static final String CA_KEY = "ca.key";
@@ -62,9 +62,9 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
     /** Validates both certificates. The exception's message names the Secret's key and its problem. */
     void check(ServiceHost host, Instant now) throws GeneralSecurityException {
         X509Certificate own = serving.certificate();
-        checkTime(CA_CERTIFICATE, authority.certificate(), now);
+        checkTime(CA_CERTIFICATE, ca.certificate(), now);
         checkTime(CERTIFICATE, own, now);
-        if (authority.certificate().getBasicConstraints() < 0) {
+        if (ca.certificate().getBasicConstraints() < 0) {
             throw new GeneralSecurityException(CA_CERTIFICATE + ": is not a CA certificate");
         }
         checkSignature(now);
@@ -89,7 +89,7 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
     }
 
     private void checkSignature(Instant now) throws GeneralSecurityException {
-        PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(authority.certificate(), null)));
+        PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(ca.certificate(), null)));
         parameters.setRevocationEnabled(false);
         parameters.setDate(Date.from(now));
         try {
@@ -121,8 +121,8 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
     /** Returns the Secret's PEM values. Private keys are in PKCS #8. */
     Map<String, String> data() {
         Map<String, String> data = new LinkedHashMap<>();
-        data.put(CA_CERTIFICATE, pem(authority.chain()));
-        data.put(CA_KEY, pem("PRIVATE KEY", authority.key().getEncoded()));
+        data.put(CA_CERTIFICATE, pem(ca.chain()));
+        data.put(CA_KEY, pem("PRIVATE KEY", ca.key().getEncoded()));
         data.put(CERTIFICATE, pem(serving.chain()));
         data.put(KEY, pem("PRIVATE KEY", serving.key().getEncoded()));
         return data;
@@ -148,7 +148,7 @@ record WebhookKeys(TlsIdentity authority, TlsIdentity serving) {
 
     /** Returns whether both have the same certificates, which implies the same key pairs. */
     boolean sameAs(WebhookKeys other) {
-        return authority.certificate().equals(other.authority.certificate())
+        return ca.certificate().equals(other.ca.certificate())
                 && serving.chain().equals(other.serving.chain());
     }
 }

@@ -25,7 +25,7 @@ class CaBundleTest {
 
     @Test
     void fillsAnEmptyBundle() throws Exception {
-        X509Certificate own = authority(NOW);
+        X509Certificate own = ca(NOW);
         String written =
                 new CaBundle(List.of(own), Set.of()).replacement("", NOW).orElseThrow();
         assertEquals(List.of(own), read(written));
@@ -33,8 +33,8 @@ class CaBundleTest {
 
     @Test
     void leavesACorrectBundleUnchanged() throws Exception {
-        X509Certificate own = authority(NOW);
-        X509Certificate old = authority(NOW.minusSeconds(1));
+        X509Certificate own = ca(NOW);
+        X509Certificate old = ca(NOW.minusSeconds(1));
         CaBundle wanted = new CaBundle(List.of(own), Set.of());
         assertEquals(Optional.empty(), wanted.replacement(bundle(own), NOW));
         assertEquals(Optional.empty(), wanted.replacement(bundle(old, own), NOW), "in any order");
@@ -42,9 +42,9 @@ class CaBundleTest {
 
     @Test
     void retainsOurOtherCasUntilTheyExpire() throws Exception {
-        X509Certificate own = authority(NOW);
-        X509Certificate old = authority(NOW.minusSeconds(1));
-        X509Certificate expired = authority(NOW.minus(Duration.ofDays(3651)));
+        X509Certificate own = ca(NOW);
+        X509Certificate old = ca(NOW.minusSeconds(1));
+        X509Certificate expired = ca(NOW.minus(Duration.ofDays(3651)));
         X509Certificate original = TlsIdentity.certificates(new TlsIdentity.PemText(
                         "", MetalLbSecrets.secret("x", NOW, Duration.ofDays(10)).getOrDefault("ca.crt", "")))
                 .getFirst();
@@ -60,8 +60,8 @@ class CaBundleTest {
 
     @Test
     void removesACaThatNeverReachedTheSecret() throws Exception {
-        X509Certificate own = authority(NOW);
-        X509Certificate lost = authority(NOW);
+        X509Certificate own = ca(NOW);
+        X509Certificate lost = ca(NOW);
         CaBundle wanted = new CaBundle(List.of(own), Set.of(lost));
         assertEquals(
                 List.of(own), read(wanted.replacement(bundle(lost, own), NOW).orElseThrow()));
@@ -72,7 +72,7 @@ class CaBundleTest {
     @Test
     void foreignCertificatesAndGarbageAreReplaced() throws Exception {
         WebhookKeys keys = issuer.all(NOW);
-        X509Certificate own = keys.authority().certificate();
+        X509Certificate own = keys.ca().certificate();
         X509Certificate noAuthority = keys.serving().certificate();
         CaBundle wanted = new CaBundle(List.of(own), Set.of());
         for (String foreign : List.of(bundle(noAuthority), "????", base64("no PEM"), base64(""))) {
@@ -82,10 +82,10 @@ class CaBundleTest {
 
     @Test
     void limitsTheNumberOfRetainedCas() throws Exception {
-        X509Certificate own = authority(NOW);
+        X509Certificate own = ca(NOW);
         X509Certificate[] many = new X509Certificate[20];
         for (int i = 0; i < many.length; i++) {
-            many[i] = authority(NOW.minusSeconds(i));
+            many[i] = ca(NOW.minusSeconds(i));
         }
         CaBundle wanted = new CaBundle(List.of(own), Set.of());
         List<X509Certificate> written =
@@ -94,8 +94,8 @@ class CaBundleTest {
         assertTrue(written.containsAll(List.of(own, many[0], many[5])), "the youngest");
     }
 
-    private X509Certificate authority(Instant made) throws GeneralSecurityException {
-        return issuer.all(made).authority().certificate();
+    private X509Certificate ca(Instant made) throws GeneralSecurityException {
+        return issuer.all(made).ca().certificate();
     }
 
     private static String bundle(X509Certificate... certificates) {

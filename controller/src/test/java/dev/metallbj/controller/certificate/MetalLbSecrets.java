@@ -42,10 +42,10 @@ final class MetalLbSecrets {
         Date end = Date.from(now.plus(validity));
 
         X500Name authorityName = new X500Name("O=metallb,CN=cert");
-        X509v3CertificateBuilder authority = new JcaX509v3CertificateBuilder(
+        X509v3CertificateBuilder ca = new JcaX509v3CertificateBuilder(
                 authorityName, BigInteger.ZERO, begin, end, authorityName, authorityKeys.getPublic());
-        authority.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-        authority.addExtension(
+        ca.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        ca.addExtension(
                 Extension.keyUsage,
                 true,
                 new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment | KeyUsage.keyCertSign));
@@ -60,7 +60,7 @@ final class MetalLbSecrets {
                 new GeneralNames(new GeneralName(GeneralName.dNSName, hostName)));
 
         Map<String, String> secret = new HashMap<>();
-        secret.put("ca.crt", WebhookKeys.pem(List.of(sign(authority, authorityKeys.getPrivate()))));
+        secret.put("ca.crt", WebhookKeys.pem(List.of(sign(ca, authorityKeys.getPrivate()))));
         secret.put("ca.key", pkcs1(authorityKeys.getPrivate()));
         secret.put("tls.crt", WebhookKeys.pem(List.of(sign(serving, authorityKeys.getPrivate()))));
         secret.put("tls.key", pkcs1(keys.getPrivate()));

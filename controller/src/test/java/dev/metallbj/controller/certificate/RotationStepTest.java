@@ -28,7 +28,7 @@ class RotationStepTest {
     void certificateStaysValidForTwentyYears() throws Exception {
         WebhookKeys keys = issuer.all(START);
         int servings = 0;
-        int authorities = 0;
+        int cas = 0;
         for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(7300))); now = now.plus(LOOKS)) {
             keys.check(HOST, now);
             switch (decide(keys.data(), Optional.of(keys), now)) {
@@ -38,19 +38,19 @@ class RotationStepTest {
                 }
                 case RotationStep.RenewServing renew -> {
                     assertDue(90, keys.serving().certificate(), now);
-                    keys = issuer.serving(renew.old().authority(), now);
+                    keys = issuer.serving(renew.old().ca(), now);
                     servings++;
                 }
                 case RotationStep.RenewAll renew -> {
-                    assertDue(365, renew.old().authority().certificate(), now);
+                    assertDue(365, renew.old().ca().certificate(), now);
                     keys = issuer.all(now);
-                    authorities++;
+                    cas++;
                 }
                 case RotationStep.Restore other -> throw new AssertionError(other);
                 case RotationStep.IssueAll other -> throw new AssertionError(other);
             }
         }
-        assertEquals(2, authorities);
+        assertEquals(2, cas);
         assertEquals(24, servings);
     }
 

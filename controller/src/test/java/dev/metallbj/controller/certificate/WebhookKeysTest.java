@@ -43,15 +43,14 @@ class WebhookKeysTest {
     @Test
     void certificatesDeclareTheirUsage() throws Exception {
         WebhookKeys keys = issuer.all(now);
-        X509Certificate authority = keys.authority().certificate();
+        X509Certificate ca = keys.ca().certificate();
         X509Certificate serving = keys.serving().certificate();
 
         assertEquals(
                 256,
                 ((ECPublicKey) serving.getPublicKey()).getParams().getOrder().bitLength());
         assertEquals(
-                256,
-                ((ECPublicKey) authority.getPublicKey()).getParams().getOrder().bitLength());
+                256, ((ECPublicKey) ca.getPublicKey()).getParams().getOrder().bitLength());
         assertEquals(
                 Set.of(
                         "metallb-webhook-service.metallb-system.svc",
@@ -61,21 +60,21 @@ class WebhookKeysTest {
                         .map(name -> (String) name.get(1))
                         .collect(Collectors.toSet()));
         assertEquals(-1, serving.getBasicConstraints(), "no authority");
-        assertEquals(0, authority.getBasicConstraints(), "signs no authorities");
+        assertEquals(0, ca.getBasicConstraints(), "signs no authorities");
         assertEquals(List.of("1.3.6.1.5.5.7.3.1"), serving.getExtendedKeyUsage());
-        assertTrue(authority.getKeyUsage()[5], "keyCertSign");
+        assertTrue(ca.getKeyUsage()[5], "keyCertSign");
         assertEquals(now.plus(Duration.ofDays(365)), serving.getNotAfter().toInstant());
-        assertEquals(now.plus(Duration.ofDays(3650)), authority.getNotAfter().toInstant());
+        assertEquals(now.plus(Duration.ofDays(3650)), ca.getNotAfter().toInstant());
         assertEquals(now.minus(Duration.ofHours(1)), serving.getNotBefore().toInstant());
-        serving.verify(authority.getPublicKey());
+        serving.verify(ca.getPublicKey());
     }
 
     @Test
     void encodingMatchesAnotherLibrary() throws Exception {
         WebhookKeys keys = issuer.all(now);
-        X509Certificate authority = keys.authority().certificate();
+        X509Certificate ca = keys.ca().certificate();
         var identifiers = new JcaX509ExtensionUtils();
-        for (X509Certificate one : List.of(authority, keys.serving().certificate())) {
+        for (X509Certificate one : List.of(ca, keys.serving().certificate())) {
             var holder = new X509CertificateHolder(one.getEncoded());
             Extensions extensions = holder.getExtensions();
             assertArrayEquals(one.getEncoded(), holder.toASN1Structure().getEncoded("DER"));
@@ -83,7 +82,7 @@ class WebhookKeysTest {
                     identifiers.createSubjectKeyIdentifier(one.getPublicKey()),
                     SubjectKeyIdentifier.fromExtensions(extensions));
             assertEquals(
-                    identifiers.createAuthorityKeyIdentifier(authority.getPublicKey()),
+                    identifiers.createAuthorityKeyIdentifier(ca.getPublicKey()),
                     AuthorityKeyIdentifier.fromExtensions(extensions));
             boolean isAuthority = one.getBasicConstraints() >= 0;
             assertEquals(
@@ -97,10 +96,10 @@ class WebhookKeysTest {
         WebhookKeys keys = issuer.all(Instant.now());
         try (HttpPort port = open(keys)) {
             for (String name : HOST.names()) {
-                PortProbe.check(port.port(), keys.authority(), name);
+                PortProbe.check(port.port(), keys.ca(), name);
             }
-            assertThrows(IOException.class, () -> PortProbe.check(port.port(), keys.authority(), "other.default.svc"));
-            TlsIdentity stranger = issuer.all(Instant.now()).authority();
+            assertThrows(IOException.class, () -> PortProbe.check(port.port(), keys.ca(), "other.default.svc"));
+            TlsIdentity stranger = issuer.all(Instant.now()).ca();
             assertThrows(IOException.class, () -> PortProbe.check(port.port(), stranger, HOST.name()));
         }
     }
@@ -111,7 +110,7 @@ class WebhookKeysTest {
         WebhookKeys read = WebhookKeys.read(keys.data(), HOST, now);
         assertTrue(read.sameAs(keys));
         assertEquals(keys.serving().key(), read.serving().key());
-        assertEquals(keys.authority().key(), read.authority().key());
+        assertEquals(keys.ca().key(), read.ca().key());
     }
 
     @Test
@@ -121,14 +120,14 @@ class WebhookKeysTest {
         WebhookKeys keys = WebhookKeys.read(secret, HOST, now);
         assertEquals("RSA", keys.serving().key().getAlgorithm());
         try (HttpPort port = open(keys)) {
-            PortProbe.check(port.port(), keys.authority(), HOST.name());
+            PortProbe.check(port.port(), keys.ca(), HOST.name());
         }
 
         // MetalLB's CA signs the next serving certificate.
-        WebhookKeys next = issuer.serving(keys.authority(), now);
+        WebhookKeys next = issuer.serving(keys.ca(), now);
         next.check(HOST, now);
         try (HttpPort port = open(next)) {
-            PortProbe.check(port.port(), keys.authority(), HOST.name());
+            PortProbe.check(port.port(), keys.ca(), HOST.name());
         }
     }
 
@@ -136,12 +135,12 @@ class WebhookKeysTest {
     void servingCertificateDoesNotOutliveItsCa() throws Exception {
         WebhookKeys keys = issuer.all(now);
         Instant late = now.plus(Duration.ofDays(3600));
-        Instant end = issuer.serving(keys.authority(), late)
+        Instant end = issuer.serving(keys.ca(), late)
                 .serving()
                 .certificate()
                 .getNotAfter()
                 .toInstant();
-        assertEquals(keys.authority().certificate().getNotAfter().toInstant(), end);
+        assertEquals(keys.ca().certificate().getNotAfter().toInstant(), end);
     }
 
     @Test

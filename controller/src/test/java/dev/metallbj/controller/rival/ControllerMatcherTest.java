@@ -43,7 +43,7 @@ class ControllerMatcherTest {
                 .orElse("none");
         Map<String, String> expected = requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         assertEquals(
-                expected.getOrDefault("rival", "none"), found, pod.getMetadata().getName());
+                expected.getOrDefault("conflict", "none"), found, pod.getMetadata().getName());
     }
 
     @Test
@@ -61,18 +61,18 @@ class ControllerMatcherTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Pending, '', false, NOT_BEGUN",
-        "Pending, waiting, false, NOT_BEGUN",
-        "Pending, running, false, RUNS",
-        "Pending, waiting, true, ENDED",
-        "Running, running, false, RUNS",
-        "Running, waiting, false, RUNS",
-        "Running, terminated, false, RUNS",
-        "Running, running, true, RUNS",
-        "Running, terminated, true, ENDED",
-        "Succeeded, terminated, false, ENDED",
-        "Failed, terminated, false, ENDED",
-        "Unknown, '', false, RUNS",
+        "Pending, '', false, PENDING",
+        "Pending, waiting, false, PENDING",
+        "Pending, running, false, RUNNING",
+        "Pending, waiting, true, TERMINATED",
+        "Running, running, false, RUNNING",
+        "Running, waiting, false, RUNNING",
+        "Running, terminated, false, RUNNING",
+        "Running, running, true, RUNNING",
+        "Running, terminated, true, TERMINATED",
+        "Succeeded, terminated, false, TERMINATED",
+        "Failed, terminated, false, TERMINATED",
+        "Unknown, '', false, RUNNING",
     })
     void podConflictsUntilItsContainerHasTerminatedPermanently(
             String phase, String state, boolean deleted, ContainerPhase expected) {

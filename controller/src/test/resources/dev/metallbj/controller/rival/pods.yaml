@@ -1,8 +1,8 @@
-# Pods as charts and manifests lay them out, as far as it matters. "rival" is the version that a controller without --lb-class should find in
-# one; without it, the Pod is no rival.
+# The relevant fields of Pods from charts and manifests. The annotation "conflict" is the version that a controller
+# without --lb-class must detect. A Pod without that annotation does not conflict.
 metadata:
   name: manifests-0.12
-  annotations: {rival: v0.12.1}
+  annotations: {conflict: v0.12.1}
   labels: {app: metallb, component: controller, pod-template-hash: 7f8b9c}
 spec:
   containers:
@@ -14,7 +14,7 @@ spec:
 ---
 metadata:
   name: manifests-0.14-by-digest
-  annotations: {rival: v0.14.8}
+  annotations: {conflict: v0.14.8}
   labels: {app: metallb, component: controller}
 spec:
   containers:
@@ -27,7 +27,7 @@ spec:
 ---
 metadata:
   name: chart-0.15-from-a-mirror-with-a-proxy
-  annotations: {rival: v0.15.2}
+  annotations: {conflict: v0.15.2}
   labels: {app.kubernetes.io/name: metallb, app.kubernetes.io/instance: metallb, app.kubernetes.io/component: controller}
 spec:
   containers:
@@ -43,7 +43,7 @@ spec:
 ---
 metadata:
   name: chart-0.16-with-another-name
-  annotations: {rival: v0.16.1}
+  annotations: {conflict: v0.16.1}
   labels: {app.kubernetes.io/name: lb, app.kubernetes.io/instance: metallb, app.kubernetes.io/component: controller}
 spec:
   containers:
@@ -59,7 +59,7 @@ spec:
 ---
 metadata:
   name: a-repackaged-chart-that-says-its-version
-  annotations: {rival: 0.14.9}
+  annotations: {conflict: 0.14.9}
   labels: {app.kubernetes.io/name: metallb, app.kubernetes.io/component: controller, app.kubernetes.io/version: 0.14.9}
 spec:
   containers:
