@@ -43,7 +43,9 @@ class ControllerMatcherTest {
                 .orElse("none");
         Map<String, String> expected = requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
         assertEquals(
-                expected.getOrDefault("conflict", "none"), found, pod.getMetadata().getName());
+                expected.getOrDefault("conflict", "none"),
+                found,
+                pod.getMetadata().getName());
     }
 
     @Test
