@@ -4,7 +4,6 @@ import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.election.Decision.Excluded;
 import dev.metallbj.election.Decision.Nobody;
-import dev.metallbj.election.Decision.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,21 +30,9 @@ public final class UnannouncedText {
     }
 
     /**
-     * Returns whether the reason deserves an Event. A Service without endpoints is normal while it starts or is scaled
-     * to zero. An IP outside all pools is reported by the controller, or belongs to another load balancer.
-     */
-    public static boolean isWorthSaying(Reason reason) {
-        return switch (reason) {
-            case NO_CANDIDATE, NO_MATCHING_ADVERTISEMENT, SHARED_IP_WITH_SERVICE_SELECTOR -> true;
-            case NO_ENDPOINTS, IP_NOT_ALLOWED -> false;
-        };
-    }
-
-    /**
      * Returns the message. Lists are shortened until it has at most {@link #MAX_LENGTH} characters.
      *
      * @param placement the pool that contains the Service's IPs, and its advertisements
-     * @param nobody a decision whose reason passes {@link #isWorthSaying}
      */
     public static String of(ServiceView service, Optional<Placement> placement, Nobody nobody) {
         for (int items = MAX_ITEMS; ; items--) {
@@ -65,7 +52,11 @@ public final class UnannouncedText {
                         + " L2Advertisements has serviceSelectors, so two nodes could announce the same IP; "
                         + describe(matchingAdvertisements(), "selects services with", UnannouncedText::serviceSelectors)
                         + "remove spec.serviceSelectors, or give the service its own IP";
-            case NO_MATCHING_ADVERTISEMENT, NO_ENDPOINTS, IP_NOT_ALLOWED ->
+            case NO_ENDPOINTS ->
+                ip + " is not announced: the service has no ready endpoints; check its selector and the readiness of"
+                        + " its Pods";
+            case IP_NOT_ALLOWED -> ip + " is not announced: no IPAddressPool contains it; add it to a pool";
+            case NO_MATCHING_ADVERTISEMENT ->
                 "no L2Advertisement covers " + ip
                         + placement.map(p -> " of pool \"" + p.pool() + "\"").orElse("") + " for this service: "
                         + missingAdvertisementFix();

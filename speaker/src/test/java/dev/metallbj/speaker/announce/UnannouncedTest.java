@@ -111,7 +111,7 @@ class UnannouncedTest {
     }
 
     @Test
-    void ignoresServicesWithoutEndpointsAndForeignIps() {
+    void ignoresNewServicesWithoutEndpointsAndForeignIps() {
         exclude("node-1", "node-2");
         bench.cluster.service("idle", false, OURS);
         bench.cluster.service("foreign", firstIs("node-1", "203.0.113."));
@@ -191,6 +191,17 @@ class UnannouncedTest {
             assertLastEvent("rack=7");
             bench.cluster.config = healthy;
         }
+    }
+
+    @Test
+    void reportsThatAnAnnouncedServiceLostItsLastEndpoint() {
+        bench.cluster.service("web", OURS);
+        bench.pass(Duration.ofSeconds(4));
+        bench.cluster.service("web", false, OURS);
+        bench.changed("web");
+        bench.pass(Duration.ofHours(1));
+        assertLastEvent("announceFailed: LB IP \"" + OURS + "\" is not announced: the service has no ready endpoints");
+        assertEquals(2, bench.events.size(), bench.events::toString);
     }
 
     private void selectRack(String rack) throws Exception {

@@ -93,7 +93,7 @@ final class UnannouncedServices {
      * @param known provides the node order for the Service's IP, and its pool
      */
     void decided(String service, ServiceView view, ServiceState known, Decision decision, long now) {
-        if (!(decision instanceof Nobody nobody) || !UnannouncedText.isWorthSaying(nobody.reason())) {
+        if (!(decision instanceof Nobody nobody) || !isReportable(nobody, known)) {
             close(service);
             return;
         }
@@ -126,6 +126,15 @@ final class UnannouncedServices {
                 notices.accept(new Notice.Unannounced(service, view.rankingIp(), message));
             }
         }
+    }
+
+    /** A new Service normally has no endpoints at first, but losing the last one is an outage. */
+    private static boolean isReportable(Nobody nobody, ServiceState known) {
+        return switch (nobody.reason()) {
+            case NO_CANDIDATE, NO_MATCHING_ADVERTISEMENT, SHARED_IP_WITH_SERVICE_SELECTOR -> true;
+            case NO_ENDPOINTS -> !known.leader.isEmpty();
+            case IP_NOT_ALLOWED -> false; // The controller reports this, or the IP is another load balancer's.
+        };
     }
 
     /** Hashes the rules and the configuration behind a failure, but not which nodes exist or have a live speaker. */
