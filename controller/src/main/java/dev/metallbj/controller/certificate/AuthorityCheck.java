@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares whom the API server trusts with the certificate that the webhook answers with, whoever keeps them. Requests are made on the calling thread. */
+/**
+ * Checks that the webhook configuration trusts the CA in the certificate Secret, regardless of what manages them.
+ * Requests block the calling thread.
+ */
 public final class AuthorityCheck {
     private final KubernetesClient client;
     private final ServiceHost host;
     private final KeySecret secret;
 
     /**
-     * Asks nothing yet.
+     * Creates a check without sending a request.
      *
-     * @param secretName {@code --webhook-secret}
+     * @param secretName the value of {@code --webhook-secret}
      */
     public AuthorityCheck(KubernetesClient client, ServiceHost host, String secretName) {
         this.client = client;
@@ -26,13 +29,13 @@ public final class AuthorityCheck {
     }
 
     /**
-     * Why no call of the API server can succeed; empty when nothing is in its way, or it does not call.
+     * Returns why the API server cannot verify the webhook, or empty if it can or does not call the webhook.
      *
-     * @throws KubernetesClientException when the objects cannot be read
+     * @throws KubernetesClientException if the objects cannot be read
      */
     public Optional<String> problem(Instant now) {
         WebhookConfiguration configuration = client.resources(WebhookConfiguration.class)
-                .withName(CaBundles.CONFIGURATION)
+                .withName(ValidatingWebhookCaInjector.CONFIGURATION)
                 .get();
         List<WebhookConfiguration.Webhook> ours = configuration == null
                 ? List.of()
@@ -44,23 +47,23 @@ public final class AuthorityCheck {
         }
         try {
             WebhookKeys keys = WebhookKeys.read(secret.read().data(), host, now);
-            CaBundle wanted = new CaBundle(List.of(keys.authority().certificate()), Set.of());
+            CaBundle wanted = new CaBundle(List.of(keys.ca().certificate()), Set.of());
             return ours.stream()
                     .filter(webhook -> !wanted.isIn(webhook.caBundle()))
                     .findFirst()
                     .map(webhook -> "ValidatingWebhookConfiguration "
-                            + CaBundles.CONFIGURATION
+                            + ValidatingWebhookCaInjector.CONFIGURATION
                             + ": webhooks[name="
                             + webhook.name()
                             + "].clientConfig.caBundle does not contain the CA certificate from the Secret "
                             + secret);
-        } catch (GeneralSecurityException unusable) {
+        } catch (GeneralSecurityException e) {
             return Optional.of("Secret "
                     + secret
                     + ": "
-                    + unusable.getMessage()
+                    + e.getMessage()
                     + ", but ValidatingWebhookConfiguration "
-                    + CaBundles.CONFIGURATION
+                    + ValidatingWebhookCaInjector.CONFIGURATION
                     + " directs the API server to "
                     + host);
         }

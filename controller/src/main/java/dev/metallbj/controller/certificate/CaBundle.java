@@ -17,19 +17,19 @@ import java.util.Set;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The authorities that a {@code caBundle} has to name: those that are required, and beside them those of ours, or of MetalLB's before us, that hold
- * still: another replica may be using one. Foreign certificates are not kept. Immutable; pure.
+ * The desired content of a {@code caBundle}: the required CAs, and any unexpired CA of this controller or MetalLB,
+ * which another replica may still use. Other certificates are dropped. Immutable and pure.
  *
- * @param required in this order, first
- * @param rejected not to be kept, unless required: made here and never used
+ * @param required the CAs that come first, in this order
+ * @param rejected CAs that this process created but never used; they are dropped unless required
  */
 record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
 
-    /** MetalLB's authorities carry it too. */
+    /** MetalLB's CAs have the same organization. */
     static final String ORGANIZATION = "metallb";
 
-    /** What whoever breaks the Secret again and again can make of the bundle. */
-    private static final int KEPT = 6;
+    /** Bounds the bundle's size if the Secret is corrupted repeatedly. */
+    private static final int MAX_RETAINED_CAS = 6;
 
     CaBundle {
         required = List.copyOf(required);
@@ -37,19 +37,18 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
     }
 
     /**
-     * What has to be written in the place of a bundle.
+     * Returns the bundle to write, or empty if the current one already contains the right CAs.
      *
-     * @param current PEM in base64, as in the object; anything, or empty
-     * @return the same form; empty when it names the right authorities already
+     * @param current the stored bundle as base64-encoded PEM, which may be empty or malformed
      */
     Optional<String> replacement(String current, Instant now) {
         Optional<List<X509Certificate>> found = read(current);
         List<X509Certificate> wanted = new ArrayList<>(required);
         found.orElse(List.of()).stream()
                 .distinct()
-                .filter(one -> !required.contains(one) && !rejected.contains(one) && isKept(one, now))
+                .filter(one -> !required.contains(one) && !rejected.contains(one) && isRetained(one, now))
                 .sorted(Comparator.comparing(X509Certificate::getNotAfter).reversed())
-                .limit(KEPT)
+                .limit(MAX_RETAINED_CAS)
                 .forEach(wanted::add);
         if (found.isPresent() && new HashSet<>(found.get()).equals(new HashSet<>(wanted))) {
             return Optional.empty();
@@ -58,22 +57,22 @@ record CaBundle(List<X509Certificate> required, Set<X509Certificate> rejected) {
                 Base64.getEncoder().encodeToString(WebhookKeys.pem(wanted).getBytes(UTF_8)));
     }
 
-    /** Whether a bundle names all that are required. */
+    /** Returns whether a bundle contains all required CAs. */
     boolean isIn(String bundle) {
         return read(bundle).filter(found -> found.containsAll(required)).isPresent();
     }
 
-    /** Empty when it is no bundle. */
+    /** Returns empty for a malformed bundle. */
     private static Optional<List<X509Certificate>> read(String bundle) {
         try {
             String pem = new String(Base64.getDecoder().decode(bundle), UTF_8);
             return Optional.of(TlsIdentity.certificates(new PemText("caBundle", pem)));
-        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static boolean isKept(X509Certificate certificate, Instant now) {
+    private static boolean isRetained(X509Certificate certificate, Instant now) {
         return certificate.getBasicConstraints() >= 0
                 && !now.isAfter(WebhookKeys.end(certificate))
                 && isOurs(certificate.getSubjectX500Principal());

@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes the authority, and certificates by it. One thread. */
+/** Issues the CA certificate and serving certificates. Not thread-safe. */
 final class CertificateIssuer {
 
-    /** The clocks of the API servers may be behind ours. */
-    private static final Duration BACKDATED = Duration.ofHours(1);
+    /** Certificates are backdated because an API server's clock may be behind. */
+    private static final Duration CLOCK_SKEW_ALLOWANCE = Duration.ofHours(1);
 
-    /** Organization as in MetalLB's own, by which {@link CaBundle} knows one of ours. */
-    private static final X500Principal AUTHORITY =
+    /** The organization is the same as in MetalLB's CA. {@link CaBundle} uses it to recognize both. */
+    private static final X500Principal CA_SUBJECT =
             new X500Principal("O=" + CaBundle.ORGANIZATION + ",CN=metallb-webhook-ca");
 
     private final ServiceHost host;
@@ -31,14 +31,14 @@ final class CertificateIssuer {
         this.lifetimes = lifetimes;
     }
 
-    /** A new CA and a serving certificate by it. */
+    /** Issues a new CA and a serving certificate signed by it. */
     WebhookKeys all(Instant now) throws GeneralSecurityException {
-        return serving(authority(now), now);
+        return serving(ca(now), now);
     }
 
-    /** A new serving certificate by a CA that exists. */
-    WebhookKeys serving(TlsIdentity authority, Instant now) throws GeneralSecurityException {
-        X509Certificate issuer = authority.certificate();
+    /** Issues a new serving certificate signed by an existing CA. */
+    WebhookKeys serving(TlsIdentity ca, Instant now) throws GeneralSecurityException {
+        X509Certificate issuer = ca.certificate();
         KeyPair pair = CertificateWriter.newKey();
         Instant end = now.plus(lifetimes.serving());
         Instant last = WebhookKeys.end(issuer);
@@ -46,25 +46,24 @@ final class CertificateIssuer {
         extensions.add(CertificateExtensions.names(host.names(), List.of()));
         extensions.addAll(CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(issuer)));
         Content content = new Content(
-                // A host name may be too long for this field, which nobody reads.
+                // The host name may be too long for the common name, which clients ignore.
                 new X500Principal("CN=" + host.service()),
                 pair.getPublic(),
-                now.minus(BACKDATED),
+                now.minus(CLOCK_SKEW_ALLOWANCE),
                 end.isBefore(last) ? end : last,
                 extensions);
-        X509Certificate certificate =
-                CertificateWriter.write(content, issuer.getSubjectX500Principal(), authority.key());
-        return new WebhookKeys(authority, new TlsIdentity(List.of(certificate), pair.getPrivate()));
+        X509Certificate certificate = CertificateWriter.write(content, issuer.getSubjectX500Principal(), ca.key());
+        return new WebhookKeys(ca, new TlsIdentity(List.of(certificate), pair.getPrivate()));
     }
 
-    private TlsIdentity authority(Instant now) throws GeneralSecurityException {
+    private TlsIdentity ca(Instant now) throws GeneralSecurityException {
         KeyPair pair = CertificateWriter.newKey();
         List<byte[]> extensions = new ArrayList<>(CertificateExtensions.ofAuthority());
         extensions.addAll(
                 CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(pair.getPublic())));
         Content content = new Content(
-                AUTHORITY, pair.getPublic(), now.minus(BACKDATED), now.plus(lifetimes.authority()), extensions);
-        X509Certificate certificate = CertificateWriter.write(content, AUTHORITY, pair.getPrivate());
+                CA_SUBJECT, pair.getPublic(), now.minus(CLOCK_SKEW_ALLOWANCE), now.plus(lifetimes.ca()), extensions);
+        X509Certificate certificate = CertificateWriter.write(content, CA_SUBJECT, pair.getPrivate());
         return new TlsIdentity(List.of(certificate), pair.getPrivate());
     }
 }

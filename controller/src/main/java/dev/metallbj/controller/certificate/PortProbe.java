@@ -13,26 +13,25 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Does what the API server does before each call: a TLS handshake, with trust in one authority and a check of the name. */
+/** Verifies the webhook's port as the API server does: with a TLS handshake that checks the CA and host name. */
 final class PortProbe {
 
-    private static final int LIMIT_MS = (int) Duration.ofSeconds(5).toMillis();
+    private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(5).toMillis();
 
     private PortProbe() {}
 
     /**
-     * Shakes hands with a port of this machine.
+     * Performs a TLS handshake with a loopback port.
      *
-     * @param authority the only one trusted
-     * @param name that the certificate has to be for
-     * @throws IOException when the port does not answer, or not as the API server wants it
+     * @param ca the only trusted CA
+     * @param name the host name that the certificate must contain
+     * @throws IOException if the connection or the verification fails
      */
-    static void check(int port, TlsIdentity authority, String name) throws IOException, GeneralSecurityException {
+    static void check(int port, TlsIdentity ca, String name) throws IOException, GeneralSecurityException {
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), LIMIT_MS);
-            plain.setSoTimeout(LIMIT_MS);
-            try (SSLSocket socket =
-                    (SSLSocket) trusting(authority).getSocketFactory().createSocket(plain, name, port, true)) {
+            plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
+            try (SSLSocket socket = (SSLSocket) trusting(ca).getSocketFactory().createSocket(plain, name, port, true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 socket.setSSLParameters(parameters);
@@ -41,10 +40,10 @@ final class PortProbe {
         }
     }
 
-    private static SSLContext trusting(TlsIdentity authority) throws IOException, GeneralSecurityException {
+    private static SSLContext trusting(TlsIdentity ca) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        trusted.setCertificateEntry("authority", authority.certificate());
+        trusted.setCertificateEntry("authority", ca.certificate());
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");

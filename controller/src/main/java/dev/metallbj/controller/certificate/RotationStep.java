@@ -8,51 +8,42 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What is to be done with the Secret, decided from what is in it. Pure. */
+/** The next action for the certificate Secret, chosen from its content. Pure. */
 sealed interface RotationStep {
 
-    /** The Secret is as it should be. */
+    /** The Secret is valid and no renewal is due. */
     record Keep(WebhookKeys keys) implements RotationStep {}
 
-    /**
-     * The Secret is unusable, and gets back what is in use here.
-     *
-     * @param problem what is wrong with it
-     */
+    /** The Secret is invalid because of {@code problem}, and is restored from the keys in use. */
     record Restore(WebhookKeys keys, String problem) implements RotationStep {}
 
-    /**
-     * The Secret is unusable, and so is what is in use here, if anything is.
-     *
-     * @param problem what is wrong with the Secret
-     */
-    record Begin(String problem) implements RotationStep {}
+    /** The Secret is invalid because of {@code problem}, and this process has no valid keys either. */
+    record IssueAll(String problem) implements RotationStep {}
 
-    /** The serving certificate is due, its CA is not. */
+    /** Only the serving certificate is due for renewal. */
     record RenewServing(WebhookKeys old) implements RotationStep {}
 
-    /** The CA is due. */
+    /** The CA is due for renewal. */
     record RenewAll(WebhookKeys old) implements RotationStep {}
 
     /**
-     * Decides.
+     * Chooses the action.
      *
-     * @param data the Secret's, PEM texts; empty where there is no Secret
-     * @param inUse what this process answers with
+     * @param data the Secret's PEM values, or an empty map if it does not exist
+     * @param inUse the keys that this process serves
      */
     static RotationStep decide(
             Map<String, String> data, Optional<WebhookKeys> inUse, ServiceHost host, Lifetimes lifetimes, Instant now) {
         WebhookKeys stored;
         try {
             stored = WebhookKeys.read(data, host, now);
-        } catch (GeneralSecurityException unusable) {
-            String problem =
-                    data.isEmpty() ? "the Secret is empty or missing" : Objects.toString(unusable.getMessage());
-            return inUse.filter(keys -> holds(keys, host, now))
+        } catch (GeneralSecurityException e) {
+            String problem = data.isEmpty() ? "the Secret is empty or missing" : Objects.toString(e.getMessage());
+            return inUse.filter(keys -> isValid(keys, host, now))
                     .<RotationStep>map(keys -> new Restore(keys, problem))
-                    .orElseGet(() -> new Begin(problem));
+                    .orElseGet(() -> new IssueAll(problem));
         }
-        if (isDue(stored.authority().certificate(), lifetimes.authorityLookAhead(), now)) {
+        if (isDue(stored.ca().certificate(), lifetimes.caLookAhead(), now)) {
             return new RenewAll(stored);
         }
         if (isDue(stored.serving().certificate(), lifetimes.servingLookAhead(), now)) {
@@ -61,22 +52,22 @@ sealed interface RotationStep {
         return new Keep(stored);
     }
 
-    /** The first moment at which one of the certificates is due. */
+    /** Returns when the next renewal is due. */
     static Instant due(WebhookKeys keys, Lifetimes lifetimes) {
-        Instant authority = WebhookKeys.end(keys.authority().certificate()).minus(lifetimes.authorityLookAhead());
+        Instant ca = WebhookKeys.end(keys.ca().certificate()).minus(lifetimes.caLookAhead());
         Instant serving = WebhookKeys.end(keys.serving().certificate()).minus(lifetimes.servingLookAhead());
-        return authority.isBefore(serving) ? authority : serving;
+        return ca.isBefore(serving) ? ca : serving;
     }
 
     private static boolean isDue(X509Certificate certificate, Duration lookAhead, Instant now) {
         return !now.isBefore(WebhookKeys.end(certificate).minus(lookAhead));
     }
 
-    private static boolean holds(WebhookKeys keys, ServiceHost host, Instant now) {
+    private static boolean isValid(WebhookKeys keys, ServiceHost host, Instant now) {
         try {
             keys.check(host, now);
             return true;
-        } catch (GeneralSecurityException ended) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }

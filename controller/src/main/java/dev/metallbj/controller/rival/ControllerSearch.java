@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Looks for other controllers whether this one leads or not, for somebody who asks. Requests are made on the calling thread. */
+/** Finds conflicting controllers on demand, on any replica. Requests block the calling thread. */
 public final class ControllerSearch {
     /**
-     * One that handles the same Services.
+     * A controller that manages the same Services.
      *
-     * @param name of its Deployment, or else of its Pod
-     * @param message what it does and what helps, for a person
+     * @param name the name of its Deployment, or of its Pod if it has no Deployment
+     * @param message a description of the conflict, with a suggested fix
      */
     public record Found(String name, String message) {}
 
     private final OtherControllers.Own own;
-    private final ControllerObjects objects;
+    private final ControllerLister lister;
 
-    /** Asks nothing yet. */
+    /** Creates a search without sending a request. */
     public ControllerSearch(KubernetesClient client, OtherControllers.Own own) {
         this.own = own;
-        this.objects = new ControllerObjects(own, new ControllerObjects.Reader() {
+        this.lister = new ControllerLister(own, new ControllerLister.Reader() {
             @Override
             public <T> T read(Function<KubernetesClient, T> request) {
                 return request.apply(client);
@@ -33,35 +33,35 @@ public final class ControllerSearch {
     }
 
     /**
-     * Those that are there to stay: one that a rollout replaces goes by itself.
+     * Returns the conflicting controllers, except those that are terminating or that a rollout will replace.
      *
-     * @throws KubernetesClientException when Pods or Deployments cannot be listed
+     * @throws KubernetesClientException if Pods or Deployments cannot be listed
      */
     public List<Found> find() {
         List<Found> found = new ArrayList<>();
         Set<String> deployments = new HashSet<>();
-        for (Rival rival : objects.pods().running().keySet()) {
-            if (!rival.beingDeleted() && !isReplacedByRollout(rival)) {
-                if (rival.deployment().isEmpty() || deployments.add(rival.deployment())) {
-                    found.add(found(rival));
+        for (ConflictingController conflict : lister.pods().running().keySet()) {
+            if (!conflict.beingDeleted() && !isReplacedByRollout(conflict)) {
+                if (conflict.deployment().isEmpty() || deployments.add(conflict.deployment())) {
+                    found.add(found(conflict));
                 }
             }
         }
-        for (Rival rival : objects.deployments().keySet()) {
-            if (deployments.add(rival.deployment())) {
-                found.add(found(rival));
+        for (ConflictingController conflict : lister.deployments().keySet()) {
+            if (deployments.add(conflict.deployment())) {
+                found.add(found(conflict));
             }
         }
         return found;
     }
 
-    private boolean isReplacedByRollout(Rival rival) {
-        return !rival.deployment().isEmpty() && rival.deployment().equals(own.deployment());
+    private boolean isReplacedByRollout(ConflictingController conflict) {
+        return !conflict.deployment().isEmpty() && conflict.deployment().equals(own.deployment());
     }
 
-    private Found found(Rival rival) {
+    private Found found(ConflictingController conflict) {
         return new Found(
-                rival.deployment().isEmpty() ? rival.pod() : rival.deployment(),
-                rival.message(own.namespace(), own.deployment()));
+                conflict.deployment().isEmpty() ? conflict.pod() : conflict.deployment(),
+                conflict.message(own.namespace(), own.deployment()));
     }
 }

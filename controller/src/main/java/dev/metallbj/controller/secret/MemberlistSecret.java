@@ -25,17 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the Secret unless it exists. Nobody waits for this: it has a thread of its own, tries until the API server lets it, and ends. A Secret
- * that exists is never changed, whatever is in it: the speakers of a running group have read it already.
+ * Creates the gossip key Secret if it does not exist. A background thread retries until it succeeds and then exits. An
+ * existing Secret is never changed, even if it is invalid, because running speakers have already read it.
  */
 public final class MemberlistSecret implements AutoCloseable {
 
     /**
-     * What is made where.
+     * Identifies the Secret and its owner.
      *
-     * @param namespace the operator's
-     * @param secret {@code --ml-secret-name}
-     * @param deployment {@code --deployment}: owns the Secret, which so goes when the installation goes; empty = nobody does
+     * @param namespace the controller's namespace
+     * @param secret the value of {@code --ml-secret-name}
+     * @param deployment the value of {@code --deployment}, or empty. It owns the Secret, so that uninstalling deletes
+     *     the Secret too.
      */
     public record Names(String namespace, String secret, String deployment) {}
 
@@ -44,11 +45,10 @@ public final class MemberlistSecret implements AutoCloseable {
     private static final String KEY = "secretkey";
     private static final int KEY_BYTES = 16;
 
-    // The speakers' Pods wait for the Secret, so at first soon; an API server that is away is asked as often as for all
-    // else.
+    // The first retries come quickly, because the speaker Pods cannot start without the Secret.
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
-    /** Only its metadata is read; the typed Deployment would bring hundreds of classes along. */
+    /** Only the metadata is needed, and the typed Deployment would load hundreds of classes. */
     private static final ResourceDefinitionContext DEPLOYMENTS = new ResourceDefinitionContext.Builder()
             .withGroup("apps")
             .withVersion("v1")
@@ -64,7 +64,7 @@ public final class MemberlistSecret implements AutoCloseable {
     private volatile boolean closed;
     private String lastCause = "";
 
-    /** {@link #start} begins. */
+    /** Creates an instance that does nothing until {@link #start} is called. */
     public MemberlistSecret(KubernetesClient client, EventRecorder events, Names names) {
         this.client = client;
         this.events = events;
@@ -72,7 +72,7 @@ public final class MemberlistSecret implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("memberlist-secret").unstarted(this::run);
     }
 
-    /** Begins; returns at once. */
+    /** Starts the background thread and returns immediately. */
     public void start() {
         thread.start();
     }
@@ -88,19 +88,19 @@ public final class MemberlistSecret implements AutoCloseable {
             try {
                 ensure();
                 return;
-            } catch (KubernetesClientException | IllegalArgumentException failed) {
-                // The latter for a name that cannot even be asked for.
-                complain(Causes.line(failed));
+            } catch (KubernetesClientException | IllegalArgumentException e) {
+                // The client throws IllegalArgumentException for a name that is invalid in a URL.
+                warnOnce(Causes.line(e));
             }
             try {
                 Thread.sleep(BACKOFF.delay(failures, ThreadLocalRandom.current().nextDouble()));
-            } catch (InterruptedException ended) {
+            } catch (InterruptedException e) {
                 return;
             }
         }
     }
 
-    /** @throws KubernetesClientException when it has to be tried again */
+    /** Throws {@link KubernetesClientException} if the attempt must be retried. */
     private void ensure() {
         Optional<Secret> existing = Optional.ofNullable(client.secrets()
                 .inNamespace(names.namespace())
@@ -111,16 +111,16 @@ public final class MemberlistSecret implements AutoCloseable {
             return;
         }
         Optional<HasMetadata> owner = owner();
-        Secret made;
+        Secret created;
         try {
-            made = client.resource(secret(owner)).create();
-        } catch (KubernetesClientException failed) {
-            if (failed.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                // Another controller was faster, as during a rolling update.
+            created = client.resource(secret(owner)).create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                // Another replica created it first, for example during a rolling update.
                 LOG.atDebug().addKeyValue("secret", names.secret()).log("the memberlist Secret exists already");
                 return;
             }
-            throw failed;
+            throw e;
         }
         LOG.atInfo()
                 .addKeyValue("event", "memberlistSecretCreated")
@@ -130,7 +130,7 @@ public final class MemberlistSecret implements AutoCloseable {
                         owner.map(one -> "deployment/" + names.deployment()).orElse(""))
                 .log("created the gossip key Secret");
         events.record(
-                ObjectRef.of(owner.orElse(made)),
+                ObjectRef.of(owner.orElse(created)),
                 EventRecorder.Type.NORMAL,
                 "MemberlistSecretCreated",
                 "Created the Secret " + names.secret() + ", which holds the speakers' gossip key");
@@ -141,26 +141,29 @@ public final class MemberlistSecret implements AutoCloseable {
         if (data.containsKey(KEY) && !data.get(KEY).isEmpty()) {
             return;
         }
-        String wrong = data.containsKey(KEY)
+        String problem = data.containsKey(KEY)
                 ? "its key " + KEY + " is empty, so the speakers do not encrypt their gossip"
                 : "it has no key " + KEY + ", so the speakers cannot start";
-        String right = "set "
+        String fix = "set "
                 + KEY
                 + " to 16 random bytes in base64, or delete the Secret and restart the controller to create"
                 + " a new one";
         LOG.atWarn()
                 .addKeyValue("event", "memberlistSecretInvalid")
                 .addKeyValue("secret", names.namespace() + "/" + names.secret())
-                .addKeyValue("problem", wrong)
-                .log("the memberlist Secret has no usable key and was left unchanged; " + right);
+                .addKeyValue("problem", problem)
+                .log("the memberlist Secret has no usable key and was left unchanged; " + fix);
         events.record(
                 ObjectRef.of(secret),
                 EventRecorder.Type.WARNING,
                 "MemberlistSecretInvalid",
-                "Secret " + names.secret() + ": " + wrong + "; " + right);
+                "Secret " + names.secret() + ": " + problem + "; " + fix);
     }
 
-    /** Empty as well, with one line, when the Deployment does not exist or may not be read: the speakers need the Secret more than an owner. */
+    /**
+     * Returns the owning Deployment. If it is missing or RBAC denies reading it, logs a warning and returns empty,
+     * because the speakers need the Secret even without an owner.
+     */
     private Optional<HasMetadata> owner() {
         if (names.deployment().isEmpty()) {
             return Optional.empty();
@@ -174,11 +177,11 @@ public final class MemberlistSecret implements AutoCloseable {
             if (found != null) {
                 return Optional.of(found);
             }
-        } catch (KubernetesClientException failed) {
-            if (failed.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw failed;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
             }
-            cause = Causes.line(failed);
+            cause = Causes.line(e);
         }
         LOG.atWarn()
                 .addKeyValue("event", "memberlistSecretWithoutOwner")
@@ -210,14 +213,14 @@ public final class MemberlistSecret implements AutoCloseable {
                 .build();
     }
 
-    /** Text, because the speakers take the file's bytes as they are. */
+    /** Returns a printable key, because the speakers use the file's bytes without decoding them. */
     private static String newKey() {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         return Base64.getEncoder().withoutPadding().encodeToString(key);
     }
 
-    private void complain(String cause) {
+    private void warnOnce(String cause) {
         if (!closed && !cause.equals(lastCause)) {
             lastCause = cause;
             LOG.atWarn()

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The webhooks: one handler for each path that a ValidatingWebhookConfiguration names, ours or one that MetalLB left. Any thread, any replica. */
+/**
+ * Provides the validating webhooks: one handler for each path in this project's or MetalLB's
+ * ValidatingWebhookConfiguration. Thread-safe, and active on every replica.
+ */
 public final class Admission {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
@@ -24,13 +27,13 @@ public final class Admission {
     private final Map<String, HttpHandler> handlers = new HashMap<>();
 
     /**
-     * Wires the parts; no request is made before the first review.
+     * Creates the handlers without sending a request. The suppliers are used for warnings and are called on the webhook
+     * server's threads.
      *
-     * @param operatorNamespace whose pools and advertisements count
+     * @param operatorNamespace the only namespace in which resources take effect
      * @param lbClass the value of {@code --lb-class}
-     * @param services all Services as last seen, for warnings: none before they are read. Called on the port's threads, for changes and deletions of
-     *     pools, and read at once.
-     * @param nodes the addresses of nodes, each with the name of one, for warnings. Called on the port's threads
+     * @param services the cached Services, or none before the cache is synced
+     * @param nodes maps each node address to the name of a node that has it
      */
     public Admission(
             KubernetesClient client,
@@ -50,42 +53,45 @@ public final class Admission {
         put(
                 "v1beta1-ipaddresspool",
                 ReviewedKind.POOL,
-                new PoolDecider(operatorNamespace, lbClass, stored, services, nodes));
-        put("v1beta1-l2advertisement", ReviewedKind.ADVERTISEMENT, new AdvertisementDecider(operatorNamespace, stored));
+                new PoolValidator(operatorNamespace, lbClass, stored, services, nodes));
+        put(
+                "v1beta1-l2advertisement",
+                ReviewedKind.ADVERTISEMENT,
+                new AdvertisementValidator(operatorNamespace, stored));
         putBgp("BGPAdvertisement", stored, operatorNamespace, "v1beta1");
         putBgp("Community", stored, operatorNamespace, "v1beta1");
         putBgp("BFDProfile", stored, operatorNamespace, "v1beta1");
         putBgp("BGPPeer", stored, operatorNamespace, "v1beta1", "v1beta2");
     }
 
-    /** By path. */
+    /** Returns the handlers by URL path. */
     public Map<String, HttpHandler> handlers() {
         return Map.copyOf(handlers);
     }
 
-    /** The decider is made for each request, so that no class of BGP is loaded where nobody uses it. */
+    /** Creates the validator per request, so that BGP classes are loaded only if BGP is used. */
     private void putBgp(String kind, StoredObjects stored, String namespace, String... versions) {
         for (String version : versions) {
             put(
                     version + "-" + kind.toLowerCase(Locale.ROOT),
                     ReviewedKind.untyped(kind, versions),
-                    request -> new BgpDecider(kind, namespace, stored).decide(request));
+                    request -> new BgpValidator(kind, namespace, stored).validate(request));
         }
     }
 
-    private <S> void put(String path, ReviewedKind<S> kind, Decider<S> decider) {
+    private <S> void put(String path, ReviewedKind<S> kind, Validator<S> validator) {
         handlers.put(
                 PREFIX + path,
-                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> answer(kind, decider, body)));
+                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> review(kind, validator, body)));
     }
 
-    private static <S> byte[] answer(ReviewedKind<S> kind, Decider<S> decider, InputStream body)
+    private static <S> byte[] review(ReviewedKind<S> kind, Validator<S> validator, InputStream body)
             throws IOException, BadRequestException, UnavailableException {
         AdmissionRequest<S> request = kind.check(ReviewBody.read(body, kind.type(), "an AdmissionReview"));
-        Decision decision = decider.decide(request);
-        if (decision instanceof Decision.Refused(String message)) {
+        Decision decision = validator.validate(request);
+        if (decision instanceof Decision.Denied(String message)) {
             LOG.atInfo().addKeyValue("event", "admissionRefused").log(message);
         }
-        return ReviewAnswer.of(request.uid(), decision);
+        return ReviewResponse.of(request.uid(), decision);
     }
 }

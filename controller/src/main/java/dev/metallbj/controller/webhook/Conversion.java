@@ -16,14 +16,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The webhook that the CustomResourceDefinition of BGPPeers names: the API server calls it to read or write one in another version than the stored one.
- * The versions differ in nothing but their name, because every field is kept as it is. Pure but for HTTP; any thread, any replica. Source: Kubernetes
- * API reference, ConversionReview of {@code apiextensions.k8s.io/v1}, and of v1beta1, which has the same fields and is what MetalLB's definition asks
- * for.
+ * The conversion webhook of the BGPPeer CRD. The API server calls it to read or write a BGPPeer in a version other than
+ * the stored one. Only {@code apiVersion} changes; every other field is preserved. Thread-safe, and active on every
+ * replica.
+ *
+ * <p>It accepts ConversionReview in {@code apiextensions.k8s.io/v1} and in {@code v1beta1}, which has the same fields
+ * and which MetalLB's CRD requests.
  */
 public final class Conversion {
 
-    /** As in MetalLB's definition. */
+    /** The same path as in MetalLB's CRD. */
     public static final String PATH = "/convert";
 
     private static final String KIND = "BGPPeer";
@@ -33,21 +35,20 @@ public final class Conversion {
             Set.of("apiextensions.k8s.io/v1", "apiextensions.k8s.io/v1beta1");
     private static final TypeReference<Review> TYPE = new TypeReference<>() {};
 
-    /** What the API server sends. Nothing is checked yet. */
+    /** A ConversionReview before validation. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Review(
             @Nullable String apiVersion,
             @Nullable String kind,
             @Nullable Request request) {}
 
-    /** @param uid is repeated in the answer */
     @JsonIgnoreProperties(ignoreUnknown = true)
     private record Request(
             @Nullable String uid,
             @Nullable String desiredAPIVersion,
             @Nullable List<JsonNode> objects) {}
 
-    private record Answer(String apiVersion, String kind, Response response) {}
+    private record ReviewWithResponse(String apiVersion, String kind, Response response) {}
 
     private record Response(
             String uid,
@@ -56,19 +57,19 @@ public final class Conversion {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             List<JsonNode> convertedObjects) {}
 
-    /** @param status "Success" or "Failure" */
+    /** The {@code status} is "Success" or "Failure". */
     private record Result(
             String status,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String message) {}
 
     private Conversion() {}
 
-    /** For {@link #PATH}. */
+    /** Returns the handler for {@link #PATH}. */
     public static HttpHandler handler() {
-        return new ReviewHandler(PATH, KIND + " is converted", Conversion::answer);
+        return new ReviewHandler(PATH, KIND + " is converted", Conversion::review);
     }
 
-    private static byte[] answer(InputStream body) throws IOException, BadRequestException {
+    private static byte[] review(InputStream body) throws IOException, BadRequestException {
         Review review = ReviewBody.read(body, TYPE, "a ConversionReview");
         if (review == null || !"ConversionReview".equals(review.kind())) {
             throw ReviewedKind.wrong("kind", review == null ? null : review.kind(), "must be ConversionReview");
@@ -88,7 +89,7 @@ public final class Conversion {
         if (uid == null || uid.isBlank()) {
             throw ReviewedKind.wrong("request.uid", uid, "the API server sets one for each request");
         }
-        return ReviewAnswer.json(new Answer(version, "ConversionReview", convert(uid, request)));
+        return ReviewResponse.json(new ReviewWithResponse(version, "ConversionReview", convert(uid, request)));
     }
 
     private static Response convert(String uid, Request request) {

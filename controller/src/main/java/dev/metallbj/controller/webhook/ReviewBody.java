@@ -19,17 +19,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body of a request straight into the few fields that count, so that it is never in memory as a whole. A body may have {@link #LIMIT}
- * bytes: etcd stores objects of up to 1.5 MiB, and a review of an update carries two.
+ * Parses a request body as a stream, so that it is never in memory as a whole. A body may have {@link #LIMIT} bytes,
+ * because etcd stores objects of up to 1.5 MiB and the review of an update contains two.
  */
 final class ReviewBody {
-    /** Bytes. */
+    /** The maximum size of a body, in bytes. */
     static final int LIMIT = 3 << 20;
 
-    /** Bytes of a rejected body that are read and dropped; a client that is still sending would not see the answer. */
-    static final int DRAINED = 16 << 20;
+    /** The rest of a rejected body is discarded, because a client that is still sending would miss the response. */
+    static final int MAX_DRAINED_BYTES = 16 << 20;
 
-    /** Values and brackets; one address takes about 60 bytes of a heap of 24 MiB, and the largest pool that is accepted has 10,000. */
+    /**
+     * The maximum number of JSON tokens. An address takes about 60 bytes of a 24 MiB heap, and a pool may have 10,000
+     * entries.
+     */
     static final int TOKENS = 50_000;
 
     static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -43,31 +46,31 @@ final class ReviewBody {
     private ReviewBody() {}
 
     /**
-     * The review in a body.
+     * Parses the review in a body.
      *
-     * @param body is read to its end when it is good
-     * @param wanted for messages: what it has to be
-     * @return null when it is the JSON value null
-     * @throws BadRequestException when it is too large, is no JSON, or has a value of a wrong type
-     * @throws IOException when the client is gone
+     * @param body is read to its end if it is valid
+     * @param wanted the expected content, for error messages
+     * @return null if the body is the JSON value null
+     * @throws BadRequestException if the body is too large, is not JSON, or has a value of the wrong type
+     * @throws IOException if the client has disconnected
      */
     static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
             throws BadRequestException, IOException {
         try {
-            return JSON.readValue(new Limited(body), type);
-        } catch (TooLargeException tooLarge) {
+            return JSON.readValue(new LimitedInputStream(body), type);
+        } catch (TooLargeException e) {
             throw tooLarge();
-        } catch (MismatchedInputException wrongType) {
-            throw new BadRequestException(400, describe(wrongType, wanted));
-        } catch (JacksonException notJson) {
-            if (isTooMuch(notJson)) {
+        } catch (MismatchedInputException e) {
+            throw new BadRequestException(400, describe(e, wanted));
+        } catch (JacksonException e) {
+            if (exceedsParserLimits(e)) {
                 throw new BadRequestException(
                         413,
                         "the body has more than " + TOKENS
                                 + " values, or is nested too deeply; make the object smaller");
             }
             throw new BadRequestException(
-                    400, "the body is not valid JSON" + place(notJson.getLocation()) + "; expected " + wanted);
+                    400, "the body is not valid JSON" + position(e.getLocation()) + "; expected " + wanted);
         }
     }
 
@@ -80,10 +83,10 @@ final class ReviewBody {
                         + " for example by using ranges instead of single addresses");
     }
 
-    /** Reads what is left of a body that is answered with an error, up to {@link #DRAINED} bytes. */
+    /** Discards the rest of a rejected body, up to {@link #MAX_DRAINED_BYTES}. */
     static void drain(InputStream body) throws IOException {
         byte[] dropped = new byte[8 << 10];
-        for (int total = 0; total < DRAINED; ) {
+        for (int total = 0; total < MAX_DRAINED_BYTES; ) {
             int count = body.read(dropped);
             if (count < 0) {
                 return;
@@ -92,9 +95,9 @@ final class ReviewBody {
         }
     }
 
-    private static boolean isTooMuch(Throwable problem) {
+    private static boolean exceedsParserLimits(Throwable problem) {
         return problem instanceof StreamConstraintsException
-                || problem.getCause() != null && isTooMuch(problem.getCause());
+                || problem.getCause() != null && exceedsParserLimits(problem.getCause());
     }
 
     private static String describe(MismatchedInputException problem, String wanted) {
@@ -102,7 +105,7 @@ final class ReviewBody {
         if (field.isEmpty()) {
             return "the body is not a JSON object; expected " + wanted;
         }
-        return field + " has the wrong type" + place(problem.getLocation()) + "; expected "
+        return field + " has the wrong type" + position(problem.getLocation()) + "; expected "
                 + wanted(problem.getTargetType());
     }
 
@@ -137,7 +140,7 @@ final class ReviewBody {
         return path.toString();
     }
 
-    private static String place(@Nullable JsonLocation location) {
+    private static String position(@Nullable JsonLocation location) {
         return location == null ? "" : " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 
@@ -145,11 +148,11 @@ final class ReviewBody {
         private static final long serialVersionUID = 1;
     }
 
-    /** Ends in an exception after {@link #LIMIT} bytes. */
-    private static final class Limited extends FilterInputStream {
+    /** Throws an exception after {@link #LIMIT} bytes. */
+    private static final class LimitedInputStream extends FilterInputStream {
         private int left = LIMIT;
 
-        Limited(InputStream body) {
+        LimitedInputStream(InputStream body) {
             super(body);
         }
 
@@ -166,7 +169,7 @@ final class ReviewBody {
 
         @Override
         public void close() {
-            // The rest of the body is drained after an error.
+            // The stream stays open, so that the rest of the body can be drained after an error.
         }
 
         private int count(int result, int bytes) throws IOException {

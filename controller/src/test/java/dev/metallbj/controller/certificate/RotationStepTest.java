@@ -12,23 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is done with the Secret, over twenty years of a clock that is moved by hand, and when something is wrong with it. */
+/** Checks rotation decisions over twenty simulated years, and for invalid Secrets. */
 class RotationStepTest {
 
     private static final ServiceHost HOST = new ServiceHost("metallb-system", "metallb-webhook-service");
     private static final Lifetimes LIFETIMES = Lifetimes.DEFAULT;
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** 11 times this is 275 days, after which a serving certificate has 90 left. */
+    /** Eleven steps are 275 days, after which a serving certificate has 90 days left. */
     private static final Duration LOOKS = Duration.ofDays(25);
 
     private final CertificateIssuer issuer = new CertificateIssuer(HOST, LIFETIMES);
 
     @Test
-    void thereIsAValidCertificateThroughTwentyYears() throws Exception {
+    void certificateStaysValidForTwentyYears() throws Exception {
         WebhookKeys keys = issuer.all(START);
         int servings = 0;
-        int authorities = 0;
+        int cas = 0;
         for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(7300))); now = now.plus(LOOKS)) {
             keys.check(HOST, now);
             switch (decide(keys.data(), Optional.of(keys), now)) {
@@ -38,24 +38,24 @@ class RotationStepTest {
                 }
                 case RotationStep.RenewServing renew -> {
                     assertDue(90, keys.serving().certificate(), now);
-                    keys = issuer.serving(renew.old().authority(), now);
+                    keys = issuer.serving(renew.old().ca(), now);
                     servings++;
                 }
                 case RotationStep.RenewAll renew -> {
-                    assertDue(365, renew.old().authority().certificate(), now);
+                    assertDue(365, renew.old().ca().certificate(), now);
                     keys = issuer.all(now);
-                    authorities++;
+                    cas++;
                 }
                 case RotationStep.Restore other -> throw new AssertionError(other);
-                case RotationStep.Begin other -> throw new AssertionError(other);
+                case RotationStep.IssueAll other -> throw new AssertionError(other);
             }
         }
-        assertEquals(2, authorities);
+        assertEquals(2, cas);
         assertEquals(24, servings);
     }
 
     @Test
-    void anUnusableSecretGetsBackWhatIsInUse() throws Exception {
+    void restoresAnInvalidSecretFromTheKeysInUse() throws Exception {
         WebhookKeys keys = issuer.all(START);
         RotationStep.Restore deleted =
                 assertInstanceOf(RotationStep.Restore.class, decide(Map.of(), Optional.of(keys), START));
@@ -67,24 +67,24 @@ class RotationStepTest {
     }
 
     @Test
-    void withoutAnythingThatHoldsItBegins() throws Exception {
-        assertInstanceOf(RotationStep.Begin.class, decide(Map.of(), Optional.empty(), START));
+    void issuesNewKeysIfNoneAreValid() throws Exception {
+        assertInstanceOf(RotationStep.IssueAll.class, decide(Map.of(), Optional.empty(), START));
         WebhookKeys old = issuer.all(START.minus(Duration.ofDays(400)));
-        RotationStep.Begin begin =
-                assertInstanceOf(RotationStep.Begin.class, decide(old.data(), Optional.of(old), START));
+        RotationStep.IssueAll begin =
+                assertInstanceOf(RotationStep.IssueAll.class, decide(old.data(), Optional.of(old), START));
         assertTrue(begin.problem().startsWith("tls.crt: expired at "), begin.problem());
     }
 
     @Test
-    void anOriginalsSecretIsKeptUntilItIsDue() throws Exception {
-        Map<String, String> secret = Originals.secret(HOST.name(), START, Duration.ofDays(3650));
+    void keepsMetalLbsSecretUntilRenewalIsDue() throws Exception {
+        Map<String, String> secret = MetalLbSecrets.secret(HOST.name(), START, Duration.ofDays(3650));
         assertInstanceOf(RotationStep.Keep.class, decide(secret, Optional.empty(), START));
         assertInstanceOf(
                 RotationStep.RenewAll.class, decide(secret, Optional.empty(), START.plus(Duration.ofDays(3290))));
     }
 
     @Test
-    void lifetimesThatWouldRenewForEverAreRefused() {
+    void rejectsLifetimesThatWouldCauseEndlessRenewal() {
         Duration day = Duration.ofDays(1);
         assertThrows(IllegalArgumentException.class, () -> new Lifetimes(day, day, day, day, day, day));
     }

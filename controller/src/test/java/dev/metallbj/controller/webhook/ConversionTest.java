@@ -19,11 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The webhook that converts BGPPeers, on a real port. What the API server makes of it: {@code RotationIT} of the lab. */
+/** Tests the BGPPeer conversion webhook on a real port. {@code RotationIT} tests it with an API server. */
 class ConversionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Everything that a conversion could spoil: fields of one version only, large and broken numbers, texts, empty things, null. */
+    /**
+     * Values that a conversion could corrupt: version-specific fields, large and fractional numbers, strings, empty
+     * values and null.
+     */
     private static final String REST = """
             "kind": "BGPPeer", "metadata": {"name": "router", "annotations": {"a": "\\u00fc \\" \\\\ \\n"}, "generation": 9007199254740993},
             "spec": {"myASN": 4294967295, "peerAddress": "2001:db8::1", "keepaliveTime": "30s", "weight": 0.1, "big": 12345678901234567890,
@@ -58,7 +61,7 @@ class ConversionTest {
     }
 
     @Test
-    void nothingToConvertIsConverted() throws Exception {
+    void convertsAnEmptyList() throws Exception {
         JsonNode answer = JSON.readTree(post(review("apiextensions.k8s.io/v1", "metallb.io/v1beta1", ""))
                 .body());
         assertEquals("Success", answer.at("/response/result/status").asText());
@@ -74,7 +77,7 @@ class ConversionTest {
                 "metallb.io/v1beta1|{\"apiVersion\": \"metallb.io/v1beta1\", \"kind\": \"AddressPool\"}|kind is \"AddressPool\"",
                 "metallb.io/v1beta1|null|kind is \"\"",
             })
-    void whatIsNotConvertedIsNamed(String desired, String object, String message) throws Exception {
+    void failureNamesTheUnsupportedKindOrVersion(String desired, String object, String message) throws Exception {
         HttpResponse<String> response = post(review("apiextensions.k8s.io/v1", desired, object));
         assertEquals(200, response.statusCode());
         JsonNode answer = JSON.readTree(response.body()).get("response");
@@ -96,7 +99,7 @@ class ConversionTest {
                 "{\"kind\": \"ConversionReview\", \"apiVersion\": \"apiextensions.k8s.io/v1\"}|request is missing",
                 "{\"kind\": \"ConversionReview\", \"apiVersion\": \"apiextensions.k8s.io/v1\", \"request\": {}}|request.uid is missing",
             })
-    void bodiesThatAreNoReview(String body, String message) throws Exception {
+    void rejectsBodiesThatAreNotConversionReviews(String body, String message) throws Exception {
         HttpResponse<String> response = post(body);
         assertEquals(400, response.statusCode());
         assertTrue(JSON.readTree(response.body()).get("message").asText().startsWith(message), response::body);

@@ -5,34 +5,37 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One replica's view of the Lease: whether it leads, and what it does next. All times are nanoseconds of one monotonic clock.
+ * Decides whether this replica is the leader and which request it sends next. All times are nanoseconds of one
+ * monotonic clock.
  *
- * <p>Why two replicas never have a licence at the same time: a leader's runs from the start of the request by which it renewed, for the renew
- * deadline. Another one waits for the whole duration after it first saw that renewal, which is later than that start, and then replaces
- * exactly what it saw, which fails if there was another renewal. The duration is longer than the deadline.
+ * <p>Two replicas never hold a write permit at the same time. The leader's permit lasts for the renew deadline, counted
+ * from when it sent its last renewal. Another replica observes that renewal later and then waits for the whole Lease
+ * duration, which is longer than the deadline. Its write is conditional on the observed resourceVersion, so it fails if
+ * the leader has renewed again.
  */
 public final class LeaseMachine {
 
-    /** A conflict means that others write too; who looks again at once has seen it. After more of them it is paced. */
-    private static final int CONFLICTS_AT_ONCE = 3;
+    /** One immediate read usually resolves a conflict. After this many in a row, retries are rate-limited. */
+    private static final int MAX_IMMEDIATE_RETRIES = 3;
 
     private final String identity;
     private final LeaseSettings settings;
 
-    private Optional<SeenLease> lease = Optional.empty();
-    // Of what is known, the deletion of the Lease included.
+    private Optional<ObservedLease> lease = Optional.empty();
+    // The latest known resourceVersion, which may be that of the Lease's deletion.
     private String version = "";
-    // Whether what is known may be built upon; otherwise the Lease is read first.
-    private boolean current;
-    private long heard;
-    // The last record of another holder, and when it may be replaced. Both outlive the Lease, because its holder does.
-    private Optional<LeaseRecord> foreign = Optional.empty();
+    // If false, the Lease must be read before it is written.
+    private boolean upToDate;
+    private long observedAt;
+    // The last record of another holder, and when it expires. Both are kept when the Lease is deleted, because its
+    // holder may still be writing.
+    private Optional<LeaseRecord> foreignRecord = Optional.empty();
     private OptionalLong blockedUntil = OptionalLong.empty();
 
-    private boolean underWay;
-    private long started;
+    private boolean requestInFlight;
+    private long requestStartedAt;
     private boolean noticedSinceStart;
-    private long earliest;
+    private long nextRequestAt;
     private int conflicts;
 
     private boolean leading;
@@ -41,100 +44,99 @@ public final class LeaseMachine {
     private boolean steppedDown;
 
     /**
-     * Knows nothing yet: reads first.
+     * Creates a state machine whose first step is a read.
      *
-     * @param identity of this replica; the same one after a restart takes its own Lease back at once
+     * @param identity this replica's name; after a restart, the same identity reacquires its Lease immediately
      */
     public LeaseMachine(String identity, LeaseSettings settings, long now) {
         this.identity = identity;
         this.settings = settings;
-        this.heard = now;
-        this.earliest = now;
+        this.observedAt = now;
+        this.nextRequestAt = now;
     }
 
-    /** What to do now. A request is returned once, and no other one before it was answered. */
+    /** Returns the next step. After a request, it returns only waits until the request's result is reported. */
     public Step next(long now) {
         expire(now);
-        if (steppedDown || underWay) {
+        if (steppedDown || requestInFlight) {
             return pause(now, Long.MAX_VALUE);
         }
         boolean mayTake = leading || blockedUntil.isEmpty() || reached(blockedUntil.getAsLong(), now);
-        long due = current && !mayTake
-                ? Math.min(heard + settings.retryPeriod().toNanos() - now, blockedUntil.getAsLong() - now)
+        long due = upToDate && !mayTake
+                ? Math.min(observedAt + settings.retryPeriod().toNanos() - now, blockedUntil.getAsLong() - now)
                 : 0;
-        due = Math.max(due, earliest - now);
+        due = Math.max(due, nextRequestAt - now);
         if (due > 0) {
             return pause(now, due);
         }
-        underWay = true;
-        started = now;
+        requestInFlight = true;
+        requestStartedAt = now;
         noticedSinceStart = false;
-        return current && mayTake ? new Step.Write(lease) : new Step.Read();
+        return upToDate && mayTake ? new Step.Write(lease) : new Step.Read();
     }
 
-    /** Whether this replica leads, at the time of the last call that had one. */
+    /** Returns whether this replica was the leader at the most recent time passed to this object. */
     public boolean leads() {
         return leading;
     }
 
-    /** Counts the terms from 1: a renewal that came too late begins another one. Meaningful while it leads. */
+    /** Returns the leader's term number, starting at 1. A renewal after the deadline starts a new term. */
     public int term() {
         return term;
     }
 
-    /** Whether an answer is waited for. */
-    public boolean isUnderWay() {
-        return underWay;
+    public boolean isRequestInFlight() {
+        return requestInFlight;
     }
 
-    /** The start of the request by which the Lease was renewed last. Meaningful while it leads. */
+    /** Returns when the leader sent its last successful renewal. */
     public long renewed() {
         return renewed;
     }
 
-    /** Whether there is a Lease, whoever holds it, as far as is known. */
-    public boolean knowsALease() {
+    /** Returns whether the Lease existed when it was last observed. */
+    public boolean leaseExists() {
         return lease.isPresent();
     }
 
-    /** Who else holds the Lease, as far as is known. */
+    /** Returns the last observed holder, if that is another replica. */
     public Optional<String> otherHolder() {
         return lease.map(seen -> seen.record().holder())
                 .filter(holder -> !holder.isEmpty() && !holder.equals(identity));
     }
 
-    /** What {@link SeenLease#lastWrite} said last. */
+    /** Returns the last observed {@link ObservedLease#lastWrite}. */
     public Optional<String> lastWrite() {
-        return lease.flatMap(SeenLease::lastWrite);
+        return lease.flatMap(ObservedLease::lastWrite);
     }
 
-    /** The Lease was read. */
-    public void read(Optional<SeenLease> answer, long now) {
-        underWay = false;
-        if (!noticedSinceStart) { // otherwise the answer may be the older one of the two
-            version = answer.map(SeenLease::resourceVersion).orElse(version);
-            see(answer, now);
+    /** Handles the response to a read. */
+    public void read(Optional<ObservedLease> response, long now) {
+        requestInFlight = false;
+        if (!noticedSinceStart) { // Otherwise, the watch event may be newer than this response.
+            version = response.map(ObservedLease::resourceVersion).orElse(version);
+            observe(response, now);
         }
-        if (conflicts <= CONFLICTS_AT_ONCE) {
-            earliest = now;
+        if (conflicts <= MAX_IMMEDIATE_RETRIES) {
+            nextRequestAt = now;
         }
         expire(now);
     }
 
-    /** The Lease was written, and is ours unless the answer took too long. */
-    public void written(SeenLease answer, long now) {
-        underWay = false;
+    /** Handles a successful write. This replica is then the leader, unless the response came too late. */
+    public void written(ObservedLease response, long now) {
+        requestInFlight = false;
         expire(now);
-        earliest = started + settings.retryPeriod().toNanos();
+        nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         if (noticedSinceStart
-                && SeenLease.isNewer(version, answer.resourceVersion()).orElse(true)) {
-            current = false; // changed since by somebody else, or not comparable
+                && ObservedLease.isNewer(version, response.resourceVersion()).orElse(true)) {
+            upToDate = false; // The Lease has changed since, or the versions cannot be compared.
             return;
         }
         conflicts = 0;
-        version = answer.resourceVersion();
-        see(Optional.of(answer), now);
-        renewed = started;
+        version = response.resourceVersion();
+        observe(Optional.of(response), now);
+        renewed = requestStartedAt;
         if (!leading && !steppedDown) {
             leading = true;
             term++;
@@ -142,58 +144,55 @@ public final class LeaseMachine {
         expire(now);
     }
 
-    /** The Lease is not what the request was to replace (409), or is gone (404), or exists already. */
+    /** Handles a write that failed because the Lease was changed or created (409), or deleted (404). */
     public void conflict(long now) {
-        underWay = false;
-        current = noticedSinceStart;
+        requestInFlight = false;
+        upToDate = noticedSinceStart;
         conflicts++;
-        earliest = conflicts <= CONFLICTS_AT_ONCE
+        nextRequestAt = conflicts <= MAX_IMMEDIATE_RETRIES
                 ? now
-                : started + settings.retryPeriod().toNanos();
+                : requestStartedAt + settings.retryPeriod().toNanos();
         expire(now);
     }
 
-    /** A request had no answer, or one that does not help. Whether it was carried out is unknown: the next one finds out. */
+    /** Handles any other failure. The next request reveals whether the failed one took effect. */
     public void failed(long now) {
-        underWay = false;
-        earliest = started + settings.retryPeriod().toNanos();
+        requestInFlight = false;
+        nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         expire(now);
     }
 
-    /** The watch shows a state of the Lease; older ones than known are ignored. */
-    public void noticed(SeenLease news, long now) {
-        if (isNews(news.resourceVersion())) {
-            see(Optional.of(news), now);
+    /** Handles a watch event for the Lease. Stale events are ignored. */
+    public void noticed(ObservedLease update, long now) {
+        if (acceptVersion(update.resourceVersion())) {
+            observe(Optional.of(update), now);
         }
     }
 
-    /**
-     * The watch shows that the Lease was deleted.
-     *
-     * @param resourceVersion of the deletion
-     */
+    /** Handles a watch event for the deletion of the Lease, given the deletion's resourceVersion. */
     public void vanished(String resourceVersion, long now) {
-        if (isNews(resourceVersion)) {
-            see(Optional.empty(), now);
-            earliest = leading ? now : earliest;
+        if (acceptVersion(resourceVersion)) {
+            observe(Optional.empty(), now);
+            nextRequestAt = leading ? now : nextRequestAt;
         }
     }
 
-    /** Steps down for good: nothing is requested from now on. */
+    /** Steps down permanently. No further requests are sent. */
     public void stepDown() {
         leading = false;
         steppedDown = true;
     }
 
-    /** What to release: the Lease, if it is ours as far as is known. */
-    public Optional<SeenLease> ours() {
+    /** Returns the Lease if this replica held it when it was last observed. */
+    public Optional<ObservedLease> ours() {
         return lease.filter(seen -> seen.record().holder().equals(identity));
     }
 
-    private boolean isNews(String resourceVersion) {
-        Optional<Boolean> newer = version.isEmpty() ? Optional.of(true) : SeenLease.isNewer(resourceVersion, version);
+    private boolean acceptVersion(String resourceVersion) {
+        Optional<Boolean> newer =
+                version.isEmpty() ? Optional.of(true) : ObservedLease.isNewer(resourceVersion, version);
         if (newer.isEmpty()) {
-            current = false;
+            upToDate = false;
         }
         if (!newer.orElse(false)) {
             return false;
@@ -203,14 +202,14 @@ public final class LeaseMachine {
         return true;
     }
 
-    private void see(Optional<SeenLease> seen, long now) {
+    private void observe(Optional<ObservedLease> seen, long now) {
         boolean disappeared = lease.isPresent() && seen.isEmpty();
         lease = seen;
-        current = true;
-        heard = now;
+        upToDate = true;
+        observedAt = now;
         if (seen.isEmpty()) {
             if (disappeared && !leading) {
-                // Whoever deletes a Lease does not end its holder, and that may be one that was never seen here.
+                // Deleting a Lease does not stop its holder, which may be a replica that was never observed.
                 blockedUntil = OptionalLong.of(now + settings.duration().toNanos());
             }
             return;
@@ -223,10 +222,10 @@ public final class LeaseMachine {
         leading = false;
         if (record.holder().isEmpty()) {
             blockedUntil = OptionalLong.empty();
-        } else if (!foreign.equals(Optional.of(record)) || blockedUntil.isEmpty()) {
+        } else if (!foreignRecord.equals(Optional.of(record)) || blockedUntil.isEmpty()) {
             blockedUntil = OptionalLong.of(now + duration(record).toNanos());
         }
-        foreign = Optional.of(record);
+        foreignRecord = Optional.of(record);
     }
 
     private Duration duration(LeaseRecord record) {
@@ -234,7 +233,7 @@ public final class LeaseMachine {
             return settings.duration();
         }
         Duration written = Duration.ofSeconds(record.durationSeconds());
-        return written.compareTo(LeaseSettings.LONGEST) < 0 ? written : LeaseSettings.LONGEST;
+        return written.compareTo(LeaseSettings.MAX_DURATION) < 0 ? written : LeaseSettings.MAX_DURATION;
     }
 
     private void expire(long now) {
@@ -244,8 +243,8 @@ public final class LeaseMachine {
     }
 
     private Step pause(long now, long nanos) {
-        long most = leading ? renewed + settings.renewDeadline().toNanos() - now : Long.MAX_VALUE;
-        return new Step.Wait(Math.min(nanos, most));
+        long untilDeadline = leading ? renewed + settings.renewDeadline().toNanos() - now : Long.MAX_VALUE;
+        return new Step.Wait(Math.min(nanos, untilDeadline));
     }
 
     private static boolean reached(long time, long now) {

@@ -1,8 +1,8 @@
 package dev.metallbj.controller.lease.state;
 
-import static dev.metallbj.controller.lease.state.PlayedLease.MILLIS;
-import static dev.metallbj.controller.lease.state.PlayedLease.SECONDS;
-import static dev.metallbj.controller.lease.state.PlayedLease.SETTINGS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.MILLIS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.SECONDS;
+import static dev.metallbj.controller.lease.state.SimulatedApiServer.SETTINGS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,23 +12,24 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two or three replicas in a bad world: messages late by half a minute or lost, clocks that differ, processes that stand still, crash, restart. At no
- * instant may two of them write, nor may one begin to while a write of another may still be under way.
+ * Simulates two or three replicas with lost messages, delays of up to 30 s, clock drift, pauses, crashes and restarts.
+ * Two replicas must never be allowed to write at once, and none may start a write while another replica's write could
+ * still be in flight.
  */
 class LeaseHistoryTest {
 
     private static final int HISTORIES = 250;
     private static final long LENGTH = 300 * SECONDS;
 
-    /** When the last write that an identity was ever allowed must have ended; by identity, because it outlives a crash. */
+    /** When each identity's last permitted write must have ended. A write can outlive a crashed process. */
     private final Map<String, Long> busyUntil = new HashMap<>();
 
     private Optional<String> leader = Optional.empty();
     private int changes;
-    private PlayedLease world = new PlayedLease(0, () -> {});
+    private SimulatedApiServer world = new SimulatedApiServer(0, () -> {});
 
     @Test
-    void neverTwoAtATimeAndInTheEndOne() {
+    void neverElectsTwoLeadersAndEventuallyElectsOne() {
         int total = 0;
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
@@ -40,9 +41,9 @@ class LeaseHistoryTest {
         assertTrue(total > 5 * HISTORIES, "the leader hardly ever changed: " + total);
     }
 
-    /** Replicas that have seen a leader respect its term, whatever happens when the Lease is deleted; a new one could not know of it. */
+    /** Replicas that have observed a leader respect its term after the Lease is deleted. A new replica could not. */
     @Test
-    void aLeaseThatIsDeletedMakesNoSecondLeader() {
+    void deletingTheLeaseDoesNotElectASecondLeader() {
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
             for (int deletion = 0; deletion < 3; deletion++) {
@@ -56,11 +57,11 @@ class LeaseHistoryTest {
     }
 
     @Test
-    void aReleasedLeaseIsTakenAtOnceAndWithoutAWatchAtTheNextLook() {
+    void releasedLeaseIsAcquiredImmediatelyOrAtTheNextPollWithoutAWatch() {
         for (long seed = 1; seed <= 50; seed++) {
             begin(seed);
-            PlayedReplica old = world.replicas.stream()
-                    .filter(PlayedReplica::mayWrite)
+            SimulatedReplica old = world.replicas.stream()
+                    .filter(SimulatedReplica::mayWrite)
                     .findFirst()
                     .orElseThrow();
             stop(old);
@@ -69,15 +70,15 @@ class LeaseHistoryTest {
         }
     }
 
-    /** A good world with a leader. */
+    /** Creates a fault-free simulation that has a leader. */
     private void begin(long seed) {
         busyUntil.clear();
         leader = Optional.empty();
         changes = 0;
-        world = new PlayedLease(seed, this::check);
+        world = new SimulatedApiServer(seed, this::check);
         int replicas = seed % 2 == 0 ? 2 : 3;
         for (int i = 0; i < replicas; i++) {
-            new PlayedReplica(world, "controller-" + i);
+            new SimulatedReplica(world, "controller-" + i);
         }
         world.runUntil(10 * SECONDS);
         assertEquals(1, world.licensed(), "seed " + seed + ": who leads at the start");
@@ -88,7 +89,7 @@ class LeaseHistoryTest {
         long end = world.now() + nanos;
         while (world.now() < end) {
             world.runUntil(world.now() + (long) (world.random.nextDouble() * 10 * SECONDS));
-            PlayedReplica one = world.replicas.get(world.random.nextInt(world.replicas.size()));
+            SimulatedReplica one = world.replicas.get(world.random.nextInt(world.replicas.size()));
             int what = world.random.nextInt(10);
             if (what < 4) {
                 one.pause((long) (world.random.nextDouble() * 40 * SECONDS));
@@ -101,14 +102,14 @@ class LeaseHistoryTest {
     }
 
     private void pauseSome() {
-        for (PlayedReplica one : world.replicas) {
+        for (SimulatedReplica one : world.replicas) {
             if (world.random.nextInt(3) == 0) {
                 one.pause((long) (world.random.nextDouble() * 40 * SECONDS));
             }
         }
     }
 
-    private void endOrBegin(PlayedReplica one, int what) {
+    private void endOrBegin(SimulatedReplica one, int what) {
         if (!one.isRunning()) {
             String name = what < 8 ? one.identity() : one.identity() + "'";
             one.restart(name);
@@ -119,16 +120,16 @@ class LeaseHistoryTest {
         }
     }
 
-    private void stop(PlayedReplica one) {
+    private void stop(SimulatedReplica one) {
         one.stop();
-        // It waited for its writes before it released.
+        // A replica waits for its writes before it releases the Lease.
         busyUntil.put(one.identity(), world.now());
         check();
     }
 
     private void heal() {
         world.trouble = 0;
-        // Over the longest pause and the longest delay of a message, and a whole term after that.
+        // Covers the longest pause, the longest message delay and one full term.
         world.runUntil(world.now() + 40 * SECONDS);
         world.replicas.stream().filter(one -> !one.isRunning()).forEach(one -> one.restart(one.identity()));
         world.runUntil(world.now() + 40 * SECONDS);
@@ -136,8 +137,8 @@ class LeaseHistoryTest {
 
     private void check() {
         assertTrue(world.licensed() <= 1, () -> world.licensed() + " leaders at " + world.now());
-        Optional<PlayedReplica> writer =
-                world.replicas.stream().filter(PlayedReplica::mayWrite).findFirst();
+        Optional<SimulatedReplica> writer =
+                world.replicas.stream().filter(SimulatedReplica::mayWrite).findFirst();
         if (writer.isEmpty()) {
             return;
         }

@@ -1,0 +1,143 @@
+package dev.metallbj.controller.rival;
+
+import dev.metallbj.controller.lease.Leadership;
+import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.rival.ControllerLister.Pods;
+import dev.metallbj.runtime.kubernetes.EventRecorder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls for conflicting controllers during one term, and enables IP allocation while there is none. It polls
+ * immediately, then every minute, or every second during a conflict. Each poll runs on a short-lived thread, so an idle
+ * controller needs no thread for it.
+ */
+final class ConflictingControllerPoller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConflictingControllerPoller.class);
+
+    private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration CONFLICT_INTERVAL = Duration.ofSeconds(1);
+
+    /** Applies if RBAC denies listing Pods. Allocation then proceeds without the check. */
+    private static final Duration FORBIDDEN_INTERVAL = Duration.ofMinutes(10);
+
+    /** If the API server granted the Lease but fails this many Pod lists in a row, it is unlikely to recover soon. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final BiConsumer<Duration, Runnable> timer;
+    private final Leadership.Listener delegate;
+    private final Term term;
+    private final ControllerLister lister;
+    private final ConflictReporter report;
+    // Guarded by this object's lock.
+    private boolean allocating;
+    private boolean ended;
+    // The remaining fields belong to the polling thread.
+    private Optional<String> lastWrite;
+    private boolean waiting;
+    private int failures;
+
+    /** See {@link Leadership.Listener#begun} for {@code lastWrite}. */
+    ConflictingControllerPoller(
+            OtherControllers.Own own,
+            EventRecorder events,
+            BiConsumer<Duration, Runnable> timer,
+            Leadership.Listener delegate,
+            Term term,
+            Optional<String> lastWrite) {
+        this.timer = timer;
+        this.delegate = delegate;
+        this.term = term;
+        this.lastWrite = lastWrite;
+        this.lister = new ControllerLister(own, term::read);
+        this.report = new ConflictReporter(own, events, lister);
+    }
+
+    /** Starts polling until the term ends, and returns immediately. */
+    void start() {
+        Thread.ofPlatform().daemon().name("other-controllers").start(() -> {
+            if (term.isOver()) {
+                return;
+            }
+            Duration pause = IDLE_INTERVAL;
+            try {
+                pause = poll();
+            } catch (RuntimeException e) {
+                // An unexpected failure must not block allocation.
+                startAllocating();
+                if (!term.isOver()) {
+                    LOG.atError().setCause(e).log("cannot check for conflicting controllers");
+                }
+            }
+            timer.accept(pause, this::start);
+        });
+    }
+
+    /** Stops allocation permanently, at the end of the term. */
+    synchronized void end() {
+        stopAllocating();
+        ended = true;
+    }
+
+    /** Polls once and returns the delay until the next poll. */
+    private Duration poll() {
+        Pods pods;
+        try {
+            pods = lister.pods();
+            failures = 0;
+        } catch (KubernetesClientException e) {
+            return podListFailed(e);
+        }
+        if (pods.running().isEmpty()) {
+            if (waiting) {
+                // The Service cache may not contain the other controller's last writes yet.
+                lastWrite = Optional.of(pods.resourceVersion());
+            }
+            startAllocating();
+        } else {
+            stopAllocating();
+        }
+        waiting = !pods.running().isEmpty();
+        report.podsListed(pods.running());
+        return waiting || pods.anyPending() ? CONFLICT_INTERVAL : IDLE_INTERVAL;
+    }
+
+    private Duration podListFailed(KubernetesClientException failed) {
+        if (failed.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+            if (isAllocating()) {
+                // The API server is unreachable, which other parts of the controller already log.
+                return IDLE_INTERVAL;
+            }
+            if (waiting || ++failures < MAX_ATTEMPTS) {
+                return CONFLICT_INTERVAL;
+            }
+        }
+        waiting = false;
+        startAllocating();
+        return report.podListFailed(failed) ? IDLE_INTERVAL : FORBIDDEN_INTERVAL;
+    }
+
+    private synchronized boolean isAllocating() {
+        return allocating;
+    }
+
+    private synchronized void startAllocating() {
+        if (!allocating && !ended) {
+            allocating = true;
+            delegate.begun(term, lastWrite);
+        }
+    }
+
+    private synchronized void stopAllocating() {
+        if (allocating) {
+            allocating = false;
+            delegate.ended(term);
+        }
+    }
+}

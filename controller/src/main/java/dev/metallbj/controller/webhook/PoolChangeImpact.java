@@ -1,0 +1,120 @@
+package dev.metallbj.controller.webhook;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.ServicePlanner;
+import dev.metallbj.controller.service.ServiceView;
+import dev.metallbj.controller.service.ServiceViews;
+import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the Services that would lose an IP through a change to one pool, by running the real planner with the new pools
+ * and a temporary allocator. Pure.
+ *
+ * <p>Only Services with an IP in that pool can lose one, and the result depends only on the other Services that share
+ * the IP. The cost is therefore proportional to the affected Services, at about 1 KiB of temporary memory each.
+ */
+final class PoolChangeImpact {
+    /** A Service and the IPs that it would lose, of which there is at least one. */
+    record LostIps(ServiceKey service, List<IpAddress> addresses) {}
+
+    private final Optional<Pool> before;
+    private final Optional<Pool> after;
+
+    /**
+     * Describes a change.
+     *
+     * @param before the current pool, or empty if it is invalid, in which case any Service may be affected
+     * @param after the new pool, or empty if it is deleted
+     */
+    PoolChangeImpact(Optional<Pool> before, Optional<Pool> after) {
+        this.before = before;
+        this.after = after;
+    }
+
+    /** Returns the Services that the change may affect, without keeping the others in memory. */
+    List<Service> affected(Collection<Service> services) {
+        if (before.isPresent() && before.equals(after)) {
+            return List.of();
+        }
+        List<Service> affected = new ArrayList<>();
+        for (Service service : services) {
+            if (isAffected(service)) {
+                affected.add(service);
+            }
+        }
+        return affected;
+    }
+
+    /**
+     * Returns the affected Services that would lose an IP, sorted by namespace and name.
+     *
+     * @param config all pools after the change
+     * @param namespaces the labels of each namespace
+     */
+    static List<LostIps> find(
+            List<Service> affected, String lbClass, Config config, Map<String, Map<String, String>> namespaces) {
+        Allocator allocator = new Allocator();
+        allocator.setPools(config.pools(), namespaces);
+        ServicePlanner planner = new ServicePlanner(allocator, lbClass);
+        List<ServiceView> ours = new ArrayList<>(affected.size());
+        for (Service service : affected) {
+            ServiceView view = ServiceViews.of(service);
+            if (view.isLoadBalancer() && planner.isOurs(view)) {
+                ours.add(view);
+            }
+        }
+        planner.adopt(ours);
+        ours.sort(ServicePlanner.ASSIGNED_FIRST);
+        List<LostIps> moving = new ArrayList<>();
+        for (ServiceView service : ours) {
+            List<IpAddress> lost = lost(service, planner.plan(service).after());
+            if (!lost.isEmpty()) {
+                moving.add(new LostIps(service.key(), lost));
+            }
+        }
+        moving.sort(Comparator.comparing(LostIps::service));
+        return moving;
+    }
+
+    private static List<IpAddress> lost(ServiceView service, Optional<Assignment> kept) {
+        List<IpAddress> lost = new ArrayList<>();
+        for (String text : service.ingress()) {
+            IpAddress.tryParse(text).ifPresent(lost::add);
+        }
+        kept.ifPresent(assignment -> lost.removeAll(assignment.addresses()));
+        return lost;
+    }
+
+    private boolean isAffected(Service service) {
+        for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
+            Optional<IpAddress> address = IpAddress.tryParse(entry.ip());
+            if (address.isPresent() && isAffected(address.get())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isAffected(IpAddress address) {
+        if (before.isPresent() && !before.get().contains(address)) {
+            return false;
+        }
+        boolean stays = before.isPresent()
+                && after.isPresent()
+                && after.get().contains(address)
+                && after.get().serviceAllocation().equals(before.get().serviceAllocation());
+        return !stays;
+    }
+}
