@@ -70,9 +70,15 @@ test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the AP
 fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
 	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000
 
-simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual.
+simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 simulates layer 2 faults for MINUTES=30; SEED=n replays a history.
+ifeq ($(ONLY),layer2)
+	@$(MVN) -q package -DskipTests -Danalysis=-Xdiags:compact
+	@'$(JDK)/bin/java' -XX:+UseSerialGC -cp 'lab/target/test-classes:lab/target/lab/lib/*' \
+		'-Dsimulation.minutes=$(MINUTES)' '-Dsimulation.seed=$(SEED)' $(OPTIONS) dev.metallbj.lab.simulation.Layer2Simulation
+else
 	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
 		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
+endif
 
 soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=name,name selects some.
 	@$(PACKAGES) --optional gossip

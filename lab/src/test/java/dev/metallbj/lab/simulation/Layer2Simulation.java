@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  */
 public final class Layer2Simulation {
     private static final int SCENARIO_SEEDS = 5;
+    private static final int PROGRESS_INTERVAL = 1_000;
 
     private Layer2Simulation() {}
 
@@ -47,12 +48,16 @@ public final class Layer2Simulation {
             }
             return summary.failures();
         }
-        long end =
-                System.nanoTime() + Duration.ofSeconds(number("seconds", 1_800)).toNanos();
+        long end = System.nanoTime()
+                + Duration.ofSeconds(number("seconds", 60 * number("minutes", 30)))
+                        .toNanos();
         long first = number("first", 1);
         long count = number("count", defaultCount);
         for (long seed = first; seed - first < count && System.nanoTime() - end < 0; seed++) {
             summary.add(history.apply(seed));
+            if ((seed - first + 1) % PROGRESS_INTERVAL == 0) {
+                System.out.println(summary.totals() + " so far");
+            }
         }
         System.out.println(summary + " (" + title + ")");
         return summary.failures();

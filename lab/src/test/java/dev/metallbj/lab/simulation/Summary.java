@@ -54,13 +54,16 @@ final class Summary {
             failures.forEach(
                     outcome -> text.append("  ").append(outcome.headline()).append('\n'));
         });
-        return text
-                + String.format(
-                        Locale.ROOT,
-                        "%d histories (%d with 100 nodes), %.1f simulated hours, %d failed",
-                        histories,
-                        largeHistories,
-                        simulatedTime / (3_600.0 * Scheduler.SECOND),
-                        failures());
+        return text + totals();
+    }
+
+    String totals() {
+        return String.format(
+                Locale.ROOT,
+                "%d histories (%d with 100 nodes), %.1f simulated hours, %d failed",
+                histories,
+                largeHistories,
+                simulatedTime / (3_600.0 * Scheduler.SECOND),
+                failures());
     }
 }

@@ -2,8 +2,10 @@ package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.Candidates;
+import dev.metallbj.controller.home.choice.HomeMoveTracker;
 import dev.metallbj.controller.home.choice.HomeRule;
 import dev.metallbj.controller.home.choice.HomeTable;
 import dev.metallbj.controller.home.choice.NodeFacts;
@@ -15,14 +17,16 @@ import java.util.Optional;
 
 /** Runs the controller's home placement on the simulated API. */
 public final class HomeController {
-    private static final long RECONCILE_INTERVAL = 200 * Scheduler.MILLISECOND;
+    private static final long NEW_LEADER_DELAY = 30 * Scheduler.SECOND;
 
     private final Cluster cluster;
+    private HomeMoveTracker tracker = new HomeMoveTracker();
+    private long writesBeginAt;
     private int outages;
 
     HomeController(Cluster cluster) {
         this.cluster = cluster;
-        cluster.scheduler().every(RECONCILE_INTERVAL, this::reconcile);
+        cluster.scheduler().every(HomeMoveTracker.OBSERVATION_INTERVAL.toNanos(), this::observe);
     }
 
     /** Stops the controller until the returned action runs. */
@@ -59,21 +63,30 @@ public final class HomeController {
                 .map(node -> new HomeNode(node, state.revision()));
     }
 
-    private void reconcile() {
-        ApiState state = cluster.api().state();
-        if (outages > 0 || !cluster.api().port().hasCarrier()) {
+    /** Observes the reported Services, as {@code HomeCorrections} does. */
+    private void observe() {
+        ApiServer api = cluster.api();
+        long now = cluster.scheduler().now();
+        if (outages > 0 || !api.port().hasCarrier()) {
+            tracker = new HomeMoveTracker();
+            writesBeginAt = now + NEW_LEADER_DELAY;
             return;
         }
-        for (String node : state.readySpeakers()) {
-            cluster.api().awayFromHome().services(node).forEach(service -> correct(service, node));
-        }
-    }
-
-    private void correct(String service, String announcer) {
-        Optional<String> home = cluster.api().state().service(service).home().map(HomeNode::name);
-        HomeRule.Facts facts = new HomeRule.Facts(false, home, HomeRule.Request.NOTHING, home, Optional.of(announcer));
-        if (HomeRule.of(facts) instanceof HomeRule.Verdict.Node(String node) && !facts.isWritten(node)) {
-            cluster.setHome(service, node);
-        }
+        ApiState state = api.state();
+        state.services().forEach((name, service) -> {
+            ServiceKey key =
+                    new ServiceKey(service.view().namespace(), service.view().name());
+            Optional<String> home = service.view().home().map(HomeNode::name);
+            var seen = new HomeMoveTracker.Observation(
+                    home, api.awayFromHome().nodes(name), api.statuses().nodes(name));
+            Optional<String> announcer = tracker.observe(key, seen, state.readySpeakers()::contains, now);
+            HomeRule.Facts facts = new HomeRule.Facts(false, home, HomeRule.Request.NOTHING, home, announcer);
+            if (now >= writesBeginAt
+                    && HomeRule.of(facts) instanceof HomeRule.Verdict.Node(String node)
+                    && !facts.isWritten(node)) {
+                tracker.forget(key);
+                cluster.setHome(name, node);
+            }
+        });
     }
 }

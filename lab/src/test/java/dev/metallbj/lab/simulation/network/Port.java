@@ -19,6 +19,7 @@ public final class Port {
     private Runnable carrierListener = () -> {};
     private int disconnections;
     private long carrierChanges;
+    private long sentFrames;
 
     Port(Segment segment, String host, int number, boolean isNode) {
         this.segment = segment;
@@ -67,6 +68,11 @@ public final class Port {
         return carrierChanges;
     }
 
+    /** The number of ARP and NDP frames sent so far. */
+    public long sentFrames() {
+        return sentFrames;
+    }
+
     public void onFrame(Consumer<Frame> listener) {
         receiver = listener;
     }
@@ -92,6 +98,7 @@ public final class Port {
 
     /** Sends an ARP or NDP frame, and keeps the array. */
     public void send(byte[] frame) {
+        sentFrames++;
         segment.forward(this, Frame.decode(frame));
     }
 
