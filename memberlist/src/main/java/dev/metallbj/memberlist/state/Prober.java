@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks one node after the other whether it lives: by UDP, then through others and by TCP, and suspects it at the end (SWIM section 3).
  *
- * <p>Among {@link #FEW} each other node is asked as often as a ring would ask it. One that asks this node meanwhile need not be asked: so of two nodes
- * one asks, and both know. And those whose turn is near are asked at once, which spares a wake-up.
+ * <p>Groups of up to {@link #FEW} members follow the {@link PairSchedule}. Larger groups probe one member per interval.
  */
 final class Prober {
     /** A late answer counts for so long after the verdict. */
@@ -35,15 +34,6 @@ final class Prober {
     /** Members, this node and the dead included. */
     private static final int FEW = 8;
 
-    /** One that has just asked is asked this part of an interval later than one that has answered: it shall go on asking. */
-    private static final int LATER_PART = 8;
-
-    /** Who is due within this part of an interval is asked at once. */
-    private static final int TOGETHER_PART = 8;
-
-    /** Who asks may not hear the answers: it has to answer itself once in this time. */
-    private static final long TRUST = Duration.ofSeconds(1).toNanos();
-
     private static final int NACK_PROTOCOL = 4;
     private static final int STREAM_PING_PROTOCOL = 3;
 
@@ -54,13 +44,12 @@ final class Prober {
     private final Awareness awareness;
     private final Outbox outbox;
     private final Sequence sequence;
+    private final PairSchedule pairs;
     private final Map<Long, Probe> probes = new HashMap<>();
     /** Those whose verdict was given, or who answered by UDP and not yet by TCP, the oldest first: an answer may still come. */
     private final Map<Long, Probe> judged = new LinkedHashMap<>();
 
     private long nextTurn;
-    /** Among few, in this time each of the others is asked once. */
-    private long round;
     /** Is looked at whenever it is a member's turn. */
     private long nextStrangersTurn;
 
@@ -81,6 +70,7 @@ final class Prober {
         this.awareness = awareness;
         this.outbox = outbox;
         this.sequence = sequence;
+        this.pairs = new PairSchedule(nodes, profiles);
         this.nextTurn = now + random.nextLong(profiles.own().probeInterval().toNanos());
     }
 
@@ -103,7 +93,7 @@ final class Prober {
         }
         forgetOld(now);
         if (areFew()) {
-            round = newRound();
+            pairs.update(interval());
             if (now >= nextDue()) {
                 askDue(now);
                 askStranger(now);
@@ -137,31 +127,14 @@ final class Prober {
         return self.isLeaving() ? Long.MAX_VALUE : next;
     }
 
-    private long newRound() {
-        int others = 0;
-        for (Node node : nodes.members()) {
-            others += node.isGone() || nodes.isSelf(node) ? 0 : 1;
-        }
-        return others * interval();
-    }
-
     private long dueAt(Node node) {
-        if (isAsked(node)) {
-            return Long.MAX_VALUE;
-        }
-        long due = node.askedAt() + round;
-        if (!node.isAlive() || profiles.isOurs(node) && node.hasStreamTries()) {
-            return due;
-        }
-        long heard = node.hasAskedAt() + round + interval() / LATER_PART;
-        return Math.max(due, Math.min(heard, node.provenAt() + TRUST));
+        return isAsked(node) ? Long.MAX_VALUE : pairs.dueAt(node);
     }
 
     private void askDue(long now) {
         nodes.forgetGone(now - keepGone());
-        long soon = now + interval() / TOGETHER_PART;
         for (Node node : List.copyOf(nodes.members())) {
-            if (!nodes.isSelf(node) && !node.isGone() && dueAt(node) <= soon) {
+            if (!nodes.isSelf(node) && !node.isGone() && dueAt(node) <= now) {
                 ask(node, true, now);
             }
         }

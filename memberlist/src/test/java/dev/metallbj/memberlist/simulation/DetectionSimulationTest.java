@@ -8,6 +8,9 @@ import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How fast a group agrees on who is gone, in virtual time. Prints its tables. */
 final class DetectionSimulationTest {
@@ -17,6 +20,35 @@ final class DetectionSimulationTest {
         System.out.println("fast, 3 members, power cut: " + times);
         assertTrue(times.quantile(0.5).toMillis() <= 400, times::toString);
         assertTrue(times.quantile(1).toMillis() <= 600, times::toString);
+    }
+
+    /** A member that joins learns of all others at once. Their probes of it must not stay synchronized. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 8})
+    void repeatedPowerCutsAreDetectedQuicklyInSmallGroups(int size) {
+        Durations times = new Detection(size, Parameters.FAST, 0, Load.CALM, Detection.Fault.POWER_CUT).measure(60, 1);
+        System.out.println("fast, " + size + " members, repeated power cuts: " + times);
+        assertTrue(times.quantile(0.5).toMillis() <= 320, times::toString);
+        // Up to 160 ms until the next exchange just after a join, 100 ms for the probe and 160 ms for the suspicion.
+        assertTrue(times.quantile(1).toMillis() <= 430, times::toString);
+    }
+
+    @Test
+    void aMemberThatFailsTogetherWithItsNeighborsIsDetectedQuickly() {
+        for (int seed = 0; seed < 10; seed++) {
+            Simulation simulation = Simulation.started(8, Parameters.FAST, seed);
+            simulation.hosts().subList(0, 3).forEach(Host::cutPower);
+            Duration time = simulation.untilViewsAreRight(Duration.ofMinutes(1));
+            assertTrue(time.toMillis() <= 600, time::toString);
+        }
+    }
+
+    /** Idle gossip is most of an idle speaker's CPU time. One probe per member and interval is 25 packets a second. */
+    @ParameterizedTest
+    @CsvSource({"3, 14", "8, 19"})
+    void idleSmallGroupsSendFewPackets(int size, int packetsPerSecond) {
+        Observed idle = Observed.of(size, Parameters.FAST, 0, Load.CALM, Duration.ofSeconds(30), 1);
+        assertTrue(idle.packetsSent() <= packetsPerSecond, idle::toString);
     }
 
     @Test
