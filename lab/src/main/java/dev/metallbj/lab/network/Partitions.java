@@ -4,12 +4,16 @@ import dev.metallbj.lab.linux.Commands;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Who does not reach whom on a bridge, and what gets lost on it: nftables rules of the bridge family, in the bridge's namespace. The whole table is replaced in one
  * transaction at each change, so that there is no moment with half of it.
  */
 final class Partitions {
+    /** The comment tells these rules from those of {@link #cutFromControlPlane}, which {@link #pass} must keep. */
+    private static final String DROP_PORT = "drop comment \"port\"";
+
     private final Namespace namespace;
     private final Set<String> forward = new LinkedHashSet<>();
     private final Set<String> input = new LinkedHashSet<>();
@@ -101,14 +105,33 @@ final class Partitions {
 
     /** What the host sends and what is for it, the control plane's included. */
     private void addBothWays(Host host, String rule) {
-        for (Port port : host.ports()) {
-            String from = "iifname \"" + port.bridgePort() + "\" ";
-            String to = "oifname \"" + port.bridgePort() + "\" ";
-            forward.add(from + rule);
-            forward.add(to + rule);
-            input.add(from + rule);
-            output.add(to + rule);
-        }
+        host.ports().forEach(port -> editBothWays(port, rule, Set::add));
+    }
+
+    private void editBothWays(Port port, String rule, BiConsumer<Set<String>, String> edit) {
+        String from = "iifname \"" + port.bridgePort() + "\" ";
+        String to = "oifname \"" + port.bridgePort() + "\" ";
+        edit.accept(forward, from + rule);
+        edit.accept(forward, to + rule);
+        edit.accept(input, from + rule);
+        edit.accept(output, to + rule);
+    }
+
+    synchronized void drop(Port port) {
+        editBothWays(port, DROP_PORT, Set::add);
+        apply();
+    }
+
+    synchronized void pass(Port port) {
+        editBothWays(port, DROP_PORT, Set::remove);
+        apply();
+    }
+
+    synchronized void dropAll() {
+        forward.add("drop");
+        input.add("drop");
+        output.add("drop");
+        apply();
     }
 
     /** The control plane is the bridge itself: what is for it is not forwarded, but comes in and goes out. */

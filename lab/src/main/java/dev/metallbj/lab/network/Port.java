@@ -21,6 +21,16 @@ public record Port(
         segment.namespace().ip("link", "set", bridgePort, "up");
     }
 
+    /** Drops all frames in both directions while the carrier stays up, until {@link #passFrames} or a heal. */
+    public void dropFrames() {
+        segment.partitions().drop(this);
+    }
+
+    /** Undoes {@link #dropFrames}. Other faults stay in place. */
+    public void passFrames() {
+        segment.partitions().pass(this);
+    }
+
     /** Switches the interface off, from inside the host. */
     public void interfaceDown() {
         host.ip("link", "set", interfaceName, "down");

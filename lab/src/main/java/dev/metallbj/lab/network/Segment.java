@@ -309,6 +309,15 @@ public final class Segment {
         partitions.blockUdp(host, port);
     }
 
+    /** Drops all frames while every carrier stays up, as a switch does during a spanning tree change. */
+    public void dropAllFrames() {
+        partitions.dropAll();
+    }
+
+    Partitions partitions() {
+        return partitions;
+    }
+
     /** Ends all cuts, losses and blocks. */
     public void heal() {
         partitions.heal();
