@@ -11,6 +11,7 @@ import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.speaker.packet.MacAddress;
 import io.fabric8.kubernetes.api.model.Service;
@@ -44,9 +45,11 @@ public final class Lab implements AutoCloseable {
     private final GossipSetup gossip;
     private final List<Node> nodes = new ArrayList<>();
     private final Client client;
+    private final Path dist;
 
     private Lab(Builder builder, Run run, Optional<SharedApiServer> shared) {
         this.run = run;
+        this.dist = builder.dist;
         this.namespace = builder.namespace;
         this.gossip = new GossipSetup(builder.gossip, run.folder());
         this.processes = new Processes(run);
@@ -139,6 +142,7 @@ public final class Lab implements AutoCloseable {
         private final ApiServer.Builder apiServer = ApiServer.builder();
         private boolean leastPrivilege;
         private boolean sharesApiServer;
+        private Path dist = ProjectFiles.dist();
 
         private Builder() {}
 
@@ -163,6 +167,12 @@ public final class Lab implements AutoCloseable {
         /** The operator's namespace; it is made. Default {@code metallb-system}. */
         public Builder namespace(String name) {
             namespace = name;
+            return this;
+        }
+
+        /** Runs the components of another build, from a directory with the layout of {@code target/dist}. */
+        public Builder dist(Path directory) {
+            dist = directory;
             return this;
         }
 
@@ -334,7 +344,8 @@ public final class Lab implements AutoCloseable {
         allFlags.addAll(flags);
         return Program.start(
                 processes,
-                new Program.Start(Program.Kind.CONTROLLER, "controller", segment.namespace(), allFlags, all, limits));
+                new Program.Start(Program.Kind.CONTROLLER, "controller", segment.namespace(), allFlags, all, limits),
+                dist);
     }
 
     /** Starts the speaker of a node, after making its Pod's object; returns at once. */
@@ -354,7 +365,8 @@ public final class Lab implements AutoCloseable {
         return Program.start(
                 processes,
                 new Program.Start(
-                        Program.Kind.SPEAKER, node.speakerPod(), node.host().namespace(), flags, all, limits));
+                        Program.Kind.SPEAKER, node.speakerPod(), node.host().namespace(), flags, all, limits),
+                dist);
     }
 
     private Map<String, String> programEnvironment(String user, String pod) {

@@ -49,6 +49,10 @@ public final class Bench {
             Figure.of("flags", "effect of individual JVM flags, without Services", new FlagGains()),
             Figure.quick("failover", "outage after the announcing node's cable is pulled", 50, new Failover()),
             Figure.of(
+                    "failover-repeated",
+                    "repeated node failures on 3 and 8 nodes, compared with earlier releases",
+                    new RepeatedFailovers()),
+            Figure.of(
                     "failover-loaded",
                     "failover with a 100m CPU limit, 1,300 Services and an ARP storm",
                     new FailoverLoaded()),

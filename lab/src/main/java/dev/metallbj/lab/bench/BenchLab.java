@@ -65,7 +65,12 @@ final class BenchLab {
 
     /** Starts one whose speakers gossip, and whose nodes serve the Services of namespace {@link #PROBED}; the caller closes it. */
     static Lab startProbed(int nodes, Progress progress) {
-        return start(Lab.builder().nodes(nodes).dataPathFor(PROBED), SMALL_POOL + ", " + LARGE_POOL, progress);
+        return startProbed(Lab.builder().nodes(nodes), progress);
+    }
+
+    /** Like {@link #startProbed(int, Progress)}, with other settings of the lab. */
+    static Lab startProbed(Lab.Builder builder, Progress progress) {
+        return start(builder.dataPathFor(PROBED), SMALL_POOL + ", " + LARGE_POOL, progress);
     }
 
     /** What users' values files give each program: 100m of CPU and 100 MiB. */

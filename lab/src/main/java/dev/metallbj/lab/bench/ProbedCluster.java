@@ -94,12 +94,17 @@ final class ProbedCluster implements AutoCloseable {
         }
     }
 
-    private void assignAddresses(Progress progress) {
-        progress.step("creating " + (1 + settings.others) + " Services");
-        Program controller = lab.startController();
+    /** Creates the Service that the client uses, with an endpoint on every node. */
+    static void createService(Lab lab) {
         lab.apiServer().manifests().createNamespace(BenchLab.PROBED);
         lab.apiServer().manifests().applyText(MANIFEST, BenchLab.PROBED, Map.of("NAME", SERVICE, "ADDRESS", IP));
         lab.endpoints().setReady(BenchLab.PROBED, SERVICE, lab.nodes());
+    }
+
+    private void assignAddresses(Progress progress) {
+        progress.step("creating " + (1 + settings.others) + " Services");
+        Program controller = lab.startController();
+        createService(lab);
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), BenchLab.PROBED)) {
             watch.awaitAddress(SERVICE, PATIENCE);
         }

@@ -80,7 +80,11 @@ public final class Program {
          * @throws IllegalStateException if it is not built
          */
         public Path startScript() {
-            Path path = home().resolve("bin").resolve(script);
+            return startScript(ProjectFiles.dist());
+        }
+
+        private Path startScript(Path dist) {
+            Path path = dist.resolve(folder).resolve("bin").resolve(script);
             if (!Files.isExecutable(path)) {
                 throw new IllegalStateException(path + " does not exist; build it with: make dist");
             }
@@ -108,7 +112,12 @@ public final class Program {
 
     /** Starts one; returns at once. */
     public static Program start(Processes processes, Start start) {
-        List<String> argv = new ArrayList<>(List.of(start.kind.startScript().toString()));
+        return start(processes, start, ProjectFiles.dist());
+    }
+
+    /** Starts a component of another build, from a directory with the layout of {@code target/dist}. */
+    public static Program start(Processes processes, Start start, Path dist) {
+        List<String> argv = new ArrayList<>(List.of(start.kind.startScript(dist).toString()));
         argv.addAll(start.flags);
         ProgramLog log = new ProgramLog();
         Command command = Command.of(start.name, argv)

@@ -12,6 +12,7 @@ import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;

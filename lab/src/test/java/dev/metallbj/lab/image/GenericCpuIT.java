@@ -10,6 +10,7 @@ import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.UnpackedImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

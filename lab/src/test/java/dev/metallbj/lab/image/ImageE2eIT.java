@@ -8,6 +8,7 @@ import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.nio.file.Files;

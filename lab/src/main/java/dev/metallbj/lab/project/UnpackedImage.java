@@ -1,4 +1,4 @@
-package dev.metallbj.lab.image;
+package dev.metallbj.lab.project;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,11 +15,11 @@ import java.util.List;
  * @param root the file system
  * @param layers their sizes in the archive, compressed, in bytes, from the base up
  */
-record UnpackedImage(Path root, List<Long> layers) {
+public record UnpackedImage(Path root, List<Long> layers) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Unpacks an OCI archive into a directory. Whiteouts are not applied; the project's own layers have none. */
-    static UnpackedImage unpack(Path archive, Path folder) throws IOException {
+    public static UnpackedImage unpack(Path archive, Path folder) throws IOException {
         Path blobs = Files.createDirectory(folder.resolve("archive"));
         Path root = Files.createDirectory(folder.resolve("rootfs"));
         Commands.run("tar", "-xf", archive.toString(), "-C", blobs.toString());
