@@ -3,31 +3,32 @@ package dev.metallbj.lab.network;
 import java.util.List;
 
 /**
- * Who has which address on a segment. Documentation ranges only (RFC 5737, RFC 3849), so that a frame that escaped could reach nobody.
+ * Assigns addresses to the hosts on a segment. It uses only documentation ranges (RFC 5737, RFC 3849), so a frame that
+ * escaped from the lab could not reach a real host.
  *
- * <p>Hosts are in 198.51.100.0/24 and 2001:db8:51::/64. The ranges that pools are made from are on-link for every host, as they are where
- * MetalLB is used: whoever wants such an address asks for it by ARP.
+ * <p>Hosts are in 198.51.100.0/24 and 2001:db8:51::/64. The pool ranges are on-link for every host, as in a real layer
+ * 2 deployment, so hosts resolve Service IPs with ARP or NDP.
  */
 public final class AddressPlan {
-    /** Prefixes for IPAddressPools; nobody on the segment has an address in them by itself. */
+    /** Prefixes for IPAddressPools. No host gets an address from them by default. */
     public static final List<String> POOL_PREFIXES = List.of("192.0.2.0/24", "203.0.113.0/24", "2001:db8:100::/64");
 
-    /** The bridge itself; here the API server listens and the controller runs. */
+    /** The addresses of the bridge, where the API server listens and the controller runs. */
     public static final Addresses CONTROL_PLANE = host(1);
 
-    /** Whom ARP requests come from that are sent to see who answers; no host has it. */
+    /** The sender IP of the lab's own ARP probes. No host has this address. */
     public static final String PROBE_SENDER = "198.51.100.254";
 
-    /** The same for neighbour solicitations. */
+    /** The source IP of the lab's own neighbor solicitations. No host has this address. */
     public static final String PROBE_SENDER_V6 = "2001:db8:51::254";
 
-    /** How many nodes there can be. */
+    /** The maximum number of nodes. */
     public static final int MOST_NODES = 20;
 
-    private static final int FIRST_NODE = 11;
-    private static final int FIRST_CLIENT = 101;
-    // Interface 1 of a node is this much above its interface 0, and so on; below the first client.
-    private static final int NEXT_INTERFACE = MOST_NODES;
+    private static final int FIRST_NODE_NUMBER = 11;
+    private static final int FIRST_CLIENT_NUMBER = 101;
+    // The distance between the host numbers of a node's interfaces. All of them stay below the first client's number.
+    private static final int INTERFACE_STRIDE = MOST_NODES;
 
     private AddressPlan() {}
 
@@ -36,15 +37,15 @@ public final class AddressPlan {
      *
      * @param v4 in 198.51.100.0/24; empty on a segment without IPv4
      * @param v6 in 2001:db8:51::/64; its last group has the same decimal digits as the last byte of {@code v4}
-     * @param mac locally administered, and shows the IPv4 address
+     * @param mac a locally administered address that contains the IPv4 address
      */
     public record Addresses(String v4, String v6, String mac) {
-        /** What a kubelet would say of the machine: IPv4 first, where there is any. */
+        /** Returns the IPs in the order in which a kubelet reports them: IPv4 first, if there is one. */
         public List<String> ips() {
             return v4.isEmpty() ? List.of(v6) : List.of(v4, v6);
         }
 
-        /** By which programs reach it. */
+        /** Returns the primary IP. */
         public String ip() {
             return ips().getFirst();
         }
@@ -55,7 +56,7 @@ public final class AddressPlan {
     }
 
     /**
-     * Of a node.
+     * Returns the addresses of one of a node's interfaces.
      *
      * @param index from 0, below {@link #MOST_NODES}
      * @param interfaceIndex from 0 to 3
@@ -65,11 +66,11 @@ public final class AddressPlan {
             throw new IllegalArgumentException("a segment has room for " + MOST_NODES
                     + " nodes with up to 4 interfaces, not for interface " + interfaceIndex + " of node " + index);
         }
-        return host(FIRST_NODE + index + interfaceIndex * NEXT_INTERFACE);
+        return host(FIRST_NODE_NUMBER + index + interfaceIndex * INTERFACE_STRIDE);
     }
 
     /**
-     * Of a client.
+     * Returns the addresses of a client.
      *
      * @param index from 0 to 99
      */
@@ -77,7 +78,7 @@ public final class AddressPlan {
         if (index < 0 || index > 99) {
             throw new IllegalArgumentException("a segment has room for 100 clients, not for client " + index);
         }
-        return host(FIRST_CLIENT + index);
+        return host(FIRST_CLIENT_NUMBER + index);
     }
 
     private static Addresses host(int number) {

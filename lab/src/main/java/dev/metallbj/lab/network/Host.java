@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A machine on the segment: a namespace, and its cables. Any thread. */
+/** A machine on the segment: a network namespace and its ports. Thread-safe. */
 public final class Host {
     private final String name;
     private final Namespace namespace;
@@ -16,12 +16,12 @@ public final class Host {
         this.ports = new CopyOnWriteArrayList<>(ports);
     }
 
-    /** Unique on the segment. */
+    /** Returns the name, which is unique on the segment. */
     public String name() {
         return name;
     }
 
-    /** Where its programs run. */
+    /** Returns the namespace in which the host's processes run. */
     public Namespace namespace() {
         return namespace;
     }
@@ -34,17 +34,17 @@ public final class Host {
         ports.remove(port);
     }
 
-    /** In the order in which its interfaces were named; at least one. */
+    /** Returns the ports in the order in which they were added. There is at least one. */
     public List<Port> ports() {
         return List.copyOf(ports);
     }
 
-    /** The first interface: the one with the subnet's route. */
+    /** Returns the first port, which has the route to the subnet. */
     public Port port() {
         return ports.getFirst();
     }
 
-    /** By the name of the interface. */
+    /** Returns the port with this interface name. */
     public Port port(String interfaceName) {
         return ports.stream()
                 .filter(port -> port.interfaceName().equals(interfaceName))
@@ -53,17 +53,17 @@ public final class Host {
                         new IllegalArgumentException(name + " has no interface " + interfaceName + ", only " + ports));
     }
 
-    /** By the MAC of the interface, in lower case as the plan gives it; empty if it is another host's. */
+    /** Returns the port with this MAC, given in lower case, or empty if the MAC belongs to another host. */
     public Optional<Port> portWithMac(String mac) {
         return ports.stream().filter(port -> port.addresses().mac().equals(mac)).findFirst();
     }
 
-    /** Of the first interface. */
+    /** Returns the addresses of the first port. */
     public AddressPlan.Addresses addresses() {
         return port().addresses();
     }
 
-    /** Pulls all its cables: as a node that lost power is to the others. */
+    /** Unplugs all cables. To other hosts, this looks like a power failure. */
     public void unplug() {
         ports.forEach(Port::unplug);
     }
@@ -74,9 +74,10 @@ public final class Host {
     }
 
     /**
-     * Makes it a router that answers ARP requests for everything in a prefix with its own MAC, at once (proxy_arp), and leads it nowhere.
+     * Turns the host into a proxy ARP router. It replies immediately, with its own MAC, to requests for any IP in the
+     * prefix, and discards the traffic.
      *
-     * @param prefix IPv4, as {@code 192.0.2.0/24}
+     * @param prefix an IPv4 prefix, such as {@code 192.0.2.0/24}
      */
     public void proxyArp(String prefix) {
         namespace.ip("link", "add", "away", "type", "veth", "peer", "name", "nowhere");

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** A network namespace, as {@code ip netns} makes it; removed with its run. Any thread. */
+/** A named network namespace (see ip-netns(8)), which is deleted when its run ends. Thread-safe. */
 public final class Namespace {
     private static final Path SYSCTL = Path.of("/proc/sys/net");
 
@@ -26,7 +26,7 @@ public final class Namespace {
     }
 
     /**
-     * Makes {@code lab-RUN-SUFFIX} with its loopback interface up.
+     * Creates {@code lab-RUN-SUFFIX} with its loopback interface up.
      *
      * @param suffix unique within the run
      */
@@ -66,36 +66,37 @@ public final class Namespace {
         return name;
     }
 
-    /** The file that stands for it. */
+    /** Returns the file that refers to the namespace. */
     public Path file() {
         return Path.of("/run/netns", name);
     }
 
-    /** Something that is done in a namespace and gives a result. */
+    /** A task that runs in a namespace and returns a result. */
     @FunctionalInterface
     public interface Task<T, E extends Exception> {
-        /** Does it. */
+        /** Runs the task. */
         T run() throws E;
     }
 
     /**
-     * Runs {@code task} in a new thread that has entered this namespace, and waits for it. A socket, channel or capture that the task opens
-     * belongs to the namespace for as long as it lives, whatever thread uses it later.
+     * Runs {@code task} in a new thread that has entered this namespace, and waits for it. A socket, channel or capture
+     * that the task opens stays in the namespace, whichever thread uses it later.
      *
-     * <p>The task must not start threads, nor use a pool that may start some (HttpClient, virtual threads, parallel streams): they would
-     * stay in the namespace, and others would use them without knowing.
+     * <p>The task must not start threads or use a pool that may start them (HttpClient, virtual threads, parallel
+     * streams). Those threads would stay in the namespace, and unrelated code would then run on them.
      *
-     * @throws E what the task throws
-     * @throws IllegalStateException if the namespace cannot be entered, or if the caller was interrupted (which stays set)
+     * @throws E if the task throws it
+     * @throws IllegalStateException if the namespace cannot be entered or the caller is interrupted; the interrupt flag
+     *     stays set
      */
-    @SuppressWarnings("unchecked") // a task throws E or unchecked exceptions, nothing else
+    @SuppressWarnings("unchecked") // the task throws only E or unchecked exceptions
     public <T, E extends Exception> T call(Task<T, E> task) throws E {
         Callable<T> inside = () -> {
             enter();
             return task.run();
         };
         FutureTask<T> future = new FutureTask<>(inside);
-        // A platform thread that ends: setns(2) moves the kernel thread, which nobody else may get afterwards.
+        // Use a new platform thread: setns(2) moves the kernel thread, so it must not be reused afterwards.
         Thread.ofPlatform().daemon().name(name).start(future);
         try {
             return future.get();
@@ -123,14 +124,16 @@ public final class Namespace {
         }
     }
 
-    /** Runs {@code ip} on this namespace, as {@code ip("link", "show")}; returns what it prints. */
+    /** Runs {@code ip} in this namespace, for example {@code ip("link", "show")}, and returns its output. */
     public String ip(String... arguments) {
         List<String> command = new ArrayList<>(List.of("ip", "-n", name));
         command.addAll(Arrays.asList(arguments));
         return Commands.run(command.toArray(String[]::new));
     }
 
-    /** Several {@code ip} commands in one process, one a line, as {@code addr add ADDRESS dev eth0}. The first that fails ends it. */
+    /**
+     * Runs several {@code ip} commands, such as {@code link set eth0 up}, in one process. Stops at the first failure.
+     */
     public void ipBatch(List<String> lines) {
         if (!lines.isEmpty()) {
             Commands.runWithInput(String.join("\n", lines) + "\n", "ip", "-n", name, "-batch", "-");
@@ -140,7 +143,7 @@ public final class Namespace {
     /**
      * Sets a kernel parameter of this namespace.
      *
-     * @param key below {@code net}, with slashes, as {@code ipv4/conf/all/arp_ignore}
+     * @param key the path below {@code net}, such as {@code ipv4/conf/all/arp_ignore}
      */
     public void sysctl(String key, String value) {
         call(() -> {

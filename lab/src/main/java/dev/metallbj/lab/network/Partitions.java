@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Who does not reach whom on a bridge, and what gets lost on it: nftables rules of the bridge family, in the bridge's namespace. The whole table is replaced in one
- * transaction at each change, so that there is no moment with half of it.
+ * Injects partitions and packet loss on a bridge, with nftables rules of the bridge family. Each change replaces the
+ * whole table in one transaction, so a partial rule set is never in effect. Thread-safe.
  */
 final class Partitions {
-    /** The comment tells these rules from those of {@link #cutFromControlPlane}, which {@link #pass} must keep. */
+    /** The comment distinguishes these rules from those of {@link #cutFromControlPlane}, which {@link #pass} must keep. */
     private static final String DROP_PORT = "drop comment \"port\"";
 
     private final Namespace namespace;
@@ -66,7 +66,7 @@ final class Partitions {
         apply();
     }
 
-    /** In a neighbour advertisement the MAC is in the option behind the target (RFC 4861 section 4.4), of type 2. */
+    /** A neighbor advertisement has the MAC in an option of type 2 after the target (RFC 4861 section 4.4). */
     synchronized void dropForeignMacs(List<Host> hosts) {
         for (Host host : hosts) {
             for (Port port : host.ports()) {
@@ -103,7 +103,7 @@ final class Partitions {
         apply();
     }
 
-    /** What the host sends and what is for it, the control plane's included. */
+    /** Applies the rule to all frames from and to the host, including those of the control plane. */
     private void addBothWays(Host host, String rule) {
         host.ports().forEach(port -> editBothWays(port, rule, Set::add));
     }
@@ -134,7 +134,10 @@ final class Partitions {
         apply();
     }
 
-    /** The control plane is the bridge itself: what is for it is not forwarded, but comes in and goes out. */
+    /**
+     * The control plane is the bridge itself, so its frames pass the input and output hooks instead of the forward
+     * hook.
+     */
     synchronized void cutFromControlPlane(Host host) {
         for (Port port : host.ports()) {
             input.add("iifname \"" + port.bridgePort() + "\" drop");
@@ -151,7 +154,7 @@ final class Partitions {
     }
 
     private void apply() {
-        // "table" first, because what does not exist cannot be deleted.
+        // Declare the table first, because deleting a table that does not exist is an error.
         String rules = "table bridge cuts\ndelete table bridge cuts\ntable bridge cuts {\n" + chain("forward", forward)
                 + chain("input", input) + chain("output", output) + "}\n";
         Commands.runWithInput(rules, "ip", "netns", "exec", namespace.name(), "nft", "-f", "-");

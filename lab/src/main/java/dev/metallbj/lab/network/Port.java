@@ -1,13 +1,13 @@
 package dev.metallbj.lab.network;
 
 /**
- * One cable: an interface inside a host's namespace, and the port of the segment's bridge that it is plugged into. Any thread.
+ * A cable between an interface in a host's namespace and a port of the segment's bridge. Thread-safe.
  *
- * @param segment whose bridge it is
- * @param host the namespace at the other end
- * @param interfaceName inside the host, as {@code eth0}; not {@code veth...}, which MetalLB excludes by default
- * @param bridgePort the bridge's end, in the segment's namespace
- * @param addresses of the interface
+ * @param segment the segment that owns the bridge
+ * @param host the host's namespace
+ * @param interfaceName the name inside the host, such as {@code eth0}; MetalLB excludes {@code veth*} by default
+ * @param bridgePort the name of the bridge's end, in the segment's namespace
+ * @param addresses the addresses of the interface
  */
 public record Port(
         Segment segment, Namespace host, String interfaceName, String bridgePort, AddressPlan.Addresses addresses) {
@@ -16,7 +16,7 @@ public record Port(
         segment.namespace().ip("link", "set", bridgePort, "down");
     }
 
-    /** Plugs it in again. */
+    /** Plugs the cable in again. */
     public void plugIn() {
         segment.namespace().ip("link", "set", bridgePort, "up");
     }
@@ -31,12 +31,12 @@ public record Port(
         segment.partitions().pass(this);
     }
 
-    /** Switches the interface off, from inside the host. */
+    /** Sets the interface down from inside the host. */
     public void interfaceDown() {
         host.ip("link", "set", interfaceName, "down");
     }
 
-    /** Switches the interface on again. Its IPv6 addresses and routes have gone with the switching off (Linux' default). */
+    /** Sets the interface up again. Linux removed its IPv6 addresses and routes when it went down. */
     public void interfaceUp() {
         host.ip("link", "set", interfaceName, "up");
     }

@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets programs of the machine itself reach a server inside a namespace, or the other way round: it listens on the loopback address of the one and connects from
- * the other. A connection that the server does not take is closed, later ones are tried anew, so that it outlives restarts of the server.
+ * A TCP relay between the machine's own network namespace and a lab namespace, in either direction. It listens on the
+ * loopback address in one and connects from the other. If the server refuses a connection, the relay closes only that
+ * connection, so it survives restarts of the server.
  *
- * <p>Platform threads, two per connection: a virtual thread could run on one that was started inside a namespace.
+ * <p>Each connection uses two platform threads, because a virtual thread could run on a carrier thread that was started
+ * inside a namespace.
  */
 public final class Relay implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
@@ -36,7 +38,7 @@ public final class Relay implements AutoCloseable {
     /**
      * Listens on a free port of 127.0.0.1.
      *
-     * @param target an address that is reached from {@code namespace}
+     * @param target an address that is reachable from {@code namespace}
      */
     public static Relay start(Namespace namespace, InetSocketAddress target) throws IOException {
         return start(listen(), () -> namespace.call(() -> connect(target)));
@@ -45,7 +47,7 @@ public final class Relay implements AutoCloseable {
     /**
      * Listens on a free port of 127.0.0.1 in {@code namespace}.
      *
-     * @param port of a server on the machine's own 127.0.0.1
+     * @param port the port of a server on the machine's own 127.0.0.1
      */
     public static Relay startInside(Namespace namespace, int port) throws IOException {
         InetSocketAddress target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -68,7 +70,7 @@ public final class Relay implements AutoCloseable {
         return socket;
     }
 
-    /** The port on 127.0.0.1, where it listens. */
+    /** Returns the port on which the relay listens. */
     public int port() {
         return listener.getLocalPort();
     }
@@ -80,7 +82,7 @@ public final class Relay implements AutoCloseable {
                 sockets.add(near);
                 startThread("relay-connect", () -> connect(near));
             } catch (IOException e) {
-                // Closed, or the peer has gone already.
+                // The relay was closed, or the peer has already disconnected.
             }
         }
     }
@@ -89,7 +91,8 @@ public final class Relay implements AutoCloseable {
         try {
             Socket far = connector.connect();
             sockets.add(far);
-            if (listener.isClosed()) { // since the connection was accepted: close() may not have seen these sockets
+            if (listener.isClosed()) { // Closed since the connection was accepted, so close() may have missed these
+                // sockets.
                 end(near);
                 end(far);
                 return;
@@ -103,14 +106,14 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** Ends both sides as soon as one ends: HTTP needs no half-open connections. */
+    /** Closes both sides as soon as one closes. HTTP needs no half-closed connections. */
     private void pump(Socket from, Socket to) {
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             in.transferTo(out);
         } catch (IOException e) {
-            // One side has gone; so does the other.
+            // One side has disconnected. The other is closed below.
         } finally {
             end(from);
             end(to);
@@ -122,7 +125,7 @@ public final class Relay implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            // It is closed all the same.
+            // The socket is closed anyway.
         }
     }
 

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * One Ethernet segment: a bridge in an outer network namespace, whose own address is the control plane's. Needs root. Plug hosts in from
- * one thread at a time; faults from any.
+ * An Ethernet segment: a bridge in its own network namespace. The bridge's address is that of the control plane. Needs
+ * root. Add hosts from one thread at a time. Faults can be injected from any thread, add to earlier faults, and last
+ * until {@link #heal}.
  */
 public final class Segment {
-    /** The bridge's interface, to capture everything that is forwarded. */
+    /** The bridge's interface name. A capture on it sees every forwarded frame. */
     public static final String BRIDGE = "br0";
 
-    private static final int LONGEST_INTERFACE_NAME = 15; // IFNAMSIZ with its final zero is 16
+    private static final int MAX_INTERFACE_NAME_LENGTH = 15; // IFNAMSIZ is 16, including the terminating zero
 
     private final Run run;
     private final Namespace namespace;
@@ -30,12 +31,12 @@ public final class Segment {
         this.partitions = new Partitions(namespace);
     }
 
-    /** Makes the bridge with its defaults (multicast snooping on, no spanning tree, so that ports forward at once). */
+    /** Creates a bridge with multicast snooping and without spanning tree, so that ports forward immediately. */
     public static Segment create(Run run) {
         return create(run, Namespace.create(run, "segment"), true);
     }
 
-    /** The same, where nobody has an IPv4 address, the loopback interfaces aside. */
+    /** Creates a segment on which only loopback interfaces have an IPv4 address. */
     public static Segment createWithoutV4(Run run) {
         return create(run, Namespace.create(run, "segment"), false);
     }
@@ -61,8 +62,8 @@ public final class Segment {
     }
 
     /**
-     * Makes one more segment for the same machines: a bridge of its own without a control plane. Its hosts are added by {@link #addClient}, or have
-     * their first interface elsewhere ({@link #addInterface}).
+     * Creates an additional segment, with its own bridge and no control plane. Add new hosts with {@link #addClient},
+     * or connect hosts of another segment with {@link #addInterface}.
      *
      * @param name unique in the run
      */
@@ -72,7 +73,7 @@ public final class Segment {
         return new Segment(run, namespace, true);
     }
 
-    /** The bridge's own addresses; here the API server listens and the controller runs. */
+    /** Returns the bridge's addresses, where the API server listens and the controller runs. */
     public AddressPlan.Addresses controlPlane() {
         return onThisSegment(AddressPlan.CONTROL_PLANE);
     }
@@ -81,7 +82,7 @@ public final class Segment {
         return hasV4 ? planned : planned.withoutV4();
     }
 
-    /** The outer namespace: the bridge's, and the control plane's. */
+    /** Returns the namespace of the bridge and the control plane. */
     public Namespace namespace() {
         return namespace;
     }
@@ -89,9 +90,9 @@ public final class Segment {
     /**
      * Adds a node.
      *
-     * @param name unique on the segment; with each interface's name at most 14 characters
-     * @param index its place in the address plan
-     * @param interfaces names, at least one; the first gets the subnet's route, the others a host address only
+     * @param name unique on the segment; at most 14 characters together with any interface name
+     * @param index the node's index in the address plan
+     * @param interfaces at least one name; the first interface gets the subnet route, the others only a host address
      */
     public Host addNode(String name, int index, List<String> interfaces) {
         Host node = add(name, interfaces, i -> AddressPlan.node(index, i));
@@ -100,10 +101,10 @@ public final class Segment {
     }
 
     /**
-     * Adds a machine that uses services.
+     * Adds a client of the Services.
      *
      * @param name unique on the segment
-     * @param index its place in the address plan
+     * @param index the client's index in the address plan
      */
     public Host addClient(String name, int index) {
         return add(name, List.of("eth0"), i -> AddressPlan.client(index));
@@ -115,12 +116,10 @@ public final class Segment {
 
     private Host add(String name, List<String> interfaces, Addressing addressing) {
         Namespace host = Namespace.create(run, name);
-        // Router advertisements and duplicate address detection have no meaning here and would delay addresses by
-        // seconds.
+        // Duplicate address detection is not needed here and would delay each address by seconds.
         host.sysctl("ipv6/conf/default/accept_dad", "0");
-        // Answer ARP only for addresses of the interface asked on, and ask with that interface's own: otherwise each of
-        // a host's interfaces
-        // answers for all of its addresses, those on lo included.
+        // Use only the receiving interface's addresses in ARP. By default, every interface replies for all of the
+        // host's addresses, including those on lo.
         host.sysctl("ipv4/conf/all/arp_ignore", "1");
         host.sysctl("ipv4/conf/all/arp_announce", "2");
         List<Port> ports = new ArrayList<>();
@@ -141,10 +140,10 @@ public final class Segment {
     }
 
     /**
-     * Gives a host one more interface, here or on another segment than its first ones.
+     * Adds an interface on this segment to a host of this or another segment.
      *
-     * @param interfaceName with the host's name at most 14 characters
-     * @param addresses of the new interface, as {@link AddressPlan#node} gives them
+     * @param interfaceName at most 14 characters together with the host's name
+     * @param addresses the new interface's addresses, from {@link AddressPlan#node}
      */
     public Port addInterface(Host host, String interfaceName, AddressPlan.Addresses addresses) {
         Port port = addPort(host.name(), host.namespace(), interfaceName, addresses, false);
@@ -152,18 +151,19 @@ public final class Segment {
         return port;
     }
 
-    /** Takes an interface out of its host, as pulling a network card does. */
+    /** Removes an interface from its host, as if the network card was pulled out. */
     public void removeInterface(Host host, Port port) {
         host.remove(port);
         port.host().ip("link", "del", port.interfaceName());
     }
 
     private void plug(Port port) {
-        if (port.bridgePort().length() > LONGEST_INTERFACE_NAME) {
-            throw new IllegalArgumentException("\"" + port.bridgePort() + "\" is longer than the "
-                    + LONGEST_INTERFACE_NAME + " characters of an interface name; choose a shorter name for the host");
+        if (port.bridgePort().length() > MAX_INTERFACE_NAME_LENGTH) {
+            throw new IllegalArgumentException(
+                    "\"" + port.bridgePort() + "\" is longer than the " + MAX_INTERFACE_NAME_LENGTH
+                            + " characters of an interface name; choose a shorter name for the host");
         }
-        // Made in their namespaces at once: neither end is ever among the machine's own interfaces.
+        // Create both ends directly in their namespaces, so that neither appears among the machine's own interfaces.
         Commands.run(
                 "ip",
                 "-n",
@@ -188,7 +188,7 @@ public final class Segment {
         AddressPlan.Addresses addresses = port.addresses();
         List<String> lines = new ArrayList<>();
         lines.add("link set " + port.interfaceName() + " up");
-        // Two routes to one subnet would leave open which interface is used.
+        // Only the first interface gets the subnet route. With two routes, the outgoing interface would be ambiguous.
         if (!addresses.v4().isEmpty()) {
             lines.add("addr add " + addresses.v4() + (first ? "/24" : "/32") + device);
         }
@@ -201,25 +201,22 @@ public final class Segment {
         port.host().ipBatch(lines);
     }
 
-    /** From now on nothing that one of the two sends reaches the other. Adds to what is cut already. */
+    /** Drops all frames between two hosts. */
     public void cut(Host one, Host other) {
         partitions.cut(one, List.of(other));
     }
 
-    /** From now on nothing that {@code from} sends reaches {@code to}; the other direction stays as it is. */
+    /** Drops the frames that {@code from} sends to {@code to}. The other direction is not affected. */
     public void cutOneWay(Host from, Host to) {
         partitions.cutOneWay(from, to);
     }
 
-    /** From now on a node and all other nodes do not reach each other; clients and the control plane reach both sides. */
+    /** Drops all frames between a node and the other nodes. Clients and the control plane still reach both sides. */
     public void cutFromNodes(Host node) {
         partitions.cut(node, others(node));
     }
 
-    /**
-     * From now on a UDP and TCP port of the other nodes is out of reach for a node, and its own for them, while the segment stays whole: what a
-     * firewall rule does that somebody forgot.
-     */
+    /** Blocks a UDP and TCP port between a node and the other nodes, as a forgotten firewall rule does. */
     public void blockBetweenNodes(Host node, int port) {
         partitions.block(node, others(node), port);
     }
@@ -228,15 +225,15 @@ public final class Segment {
         return nodes.stream().filter(other -> !other.equals(node)).toList();
     }
 
-    /** From now on the host and the control plane (API server, controller) do not reach each other. */
+    /** Drops all frames between the host and the control plane (the API server and the controller). */
     public void cutFromControlPlane(Host host) {
         partitions.cutFromControlPlane(host);
     }
 
     /**
-     * From now on a share of the frames that a host sends, and of those that are for it, is lost by chance.
+     * Randomly drops some of the frames from and to a host.
      *
-     * @param percent 1 to 99, of each direction
+     * @param percent 1 to 99, in each direction
      */
     public void lose(Host host, int percent) {
         checkLoss(percent);
@@ -244,7 +241,7 @@ public final class Segment {
     }
 
     /**
-     * From now on a share of what {@code from} sends does not reach {@code to}; the other direction stays as it is.
+     * Randomly drops some of the frames that {@code from} sends to {@code to}. The other direction is not affected.
      *
      * @param percent 1 to 99
      */
@@ -259,35 +256,37 @@ public final class Segment {
         }
     }
 
-    /** From now on no broadcast ARP request for this address is forwarded, as by a switch that answers it itself ({@code ArpResponder}). */
+    /**
+     * Drops broadcast ARP requests for this IP, like a switch that replies to them itself (see {@code ArpResponder}).
+     */
     public void suppressArp(String ip) {
         partitions.dropArpBroadcasts(ip);
     }
 
     /**
-     * From now on who speaks for a host's MAC by ARP or in a neighbour advertisement has to send from it: what says otherwise is dropped, as by a switch that
-     * inspects them.
+     * Drops ARP packets and neighbor advertisements that contain a host's MAC but are sent from another MAC, like a
+     * switch with ARP and NDP inspection.
      */
     public void inspectAnswers() {
         partitions.dropForeignMacs(hosts);
     }
 
     /**
-     * The bridge asks for multicast listeners, and from a second later on forwards multicast only to ports where somebody has reported the group
-     * (RFC 4541).
+     * Makes the bridge query for multicast listeners. After one second, it forwards multicast only to the ports that
+     * have reported the group (RFC 4541).
      */
     public void startMulticastQuerier() {
-        // In hundredths of a second: so long after the first question everybody has answered.
+        // The time that hosts have to respond to a query, in hundredths of a second.
         namespace.ip("link", "set", BRIDGE, "type", "bridge", "mcast_query_response_interval", "100");
         namespace.ip("link", "set", BRIDGE, "type", "bridge", "mcast_snooping", "1", "mcast_querier", "1");
     }
 
-    /** The bridge forwards multicast to every port again, at once. */
+    /** Makes the bridge forward multicast to every port again, immediately. */
     public void stopMulticastQuerier() {
         namespace.ip("link", "set", BRIDGE, "type", "bridge", "mcast_snooping", "0", "mcast_querier", "0");
     }
 
-    /** The longest frames that a cable takes, both ends and the bridge included; 1500 at first. */
+    /** Sets the MTU of the bridge and of both ends of every cable. The default is 1500. */
     public void setMtu(int bytes) {
         String mtu = Integer.toString(bytes);
         for (Host host : hosts) {
@@ -299,12 +298,12 @@ public final class Segment {
         namespace.ip("link", "set", BRIDGE, "mtu", mtu);
     }
 
-    /** From now on nothing for this UDP and TCP port leaves a host or comes to it, as behind a firewall that was forgotten. */
+    /** Blocks all traffic to this UDP and TCP port from and to a host, as a forgotten firewall rule does. */
     public void block(Host host, int port) {
         partitions.block(host, port);
     }
 
-    /** As {@link #block}, and TCP passes. */
+    /** Like {@link #block}, but only for UDP. */
     public void blockUdp(Host host, int port) {
         partitions.blockUdp(host, port);
     }
@@ -318,7 +317,7 @@ public final class Segment {
         return partitions;
     }
 
-    /** Ends all cuts, losses and blocks. */
+    /** Removes all injected faults. Unplugged cables stay unplugged. */
     public void heal() {
         partitions.heal();
     }

@@ -1,10 +1,10 @@
 /**
- * The wire on one machine: an outer network namespace holds a bridge (the segment), each host on it is a namespace of its own, joined by a
- * veth pair. Nothing appears among the machine's own interfaces and routes.
+ * Builds Ethernet segments on one machine. A segment is a bridge in a network namespace, and each host is another
+ * namespace, connected by a veth pair. The machine's own interfaces and routes are not changed.
  *
- * <p>Owns namespaces, links, addresses and the faults on them. Any thread; {@link dev.metallbj.lab.network.Namespace#call} says what must
- * not be done in a namespace's thread. Not pure. Knows nothing of Kubernetes. Source: network_namespaces(7),
- * veth(4), nft(8) bridge family.
+ * <p>This package owns namespaces, links, addresses and network faults, and does not depend on Kubernetes. It is
+ * thread-safe and not pure. {@link dev.metallbj.lab.network.Namespace#call} lists the restrictions on code that runs in
+ * a namespace. References: network_namespaces(7), veth(4), and the bridge family in nft(8).
  */
 @NullMarked
 package dev.metallbj.lab.network;

@@ -9,17 +9,17 @@ import java.sql.Timestamp;
 import java.time.Duration;
 
 /**
- * Asks everybody at an even pace who has an address, by ARP or by neighbour discovery as its family wants it, and notes every answer with the kernel's time. One thread sends, one reads,
- * until it is closed; any thread may ask.
+ * Resolves an IP at a fixed interval, by broadcast ARP or multicast NDP, and records every reply with its kernel
+ * timestamp. One thread sends and one reads until the probe is closed. Thread-safe.
  *
- * <p>The client's kernel learns nothing from the answers ({@link Questions}): what the client itself knows of its neighbours follows gratuitous ARP
- * and its own questions alone.
+ * <p>The client's kernel ignores these replies (see {@link Questions}), so its neighbor cache still depends only on
+ * gratuitous announcements and its own requests.
  */
 public final class AnswerProbe implements AutoCloseable {
-    /** An answer that takes longer than this counts as none. */
+    /** A reply that takes longer counts as lost. */
     public static final Duration ANSWER_LIMIT = Duration.ofSeconds(1);
 
-    /** As the figures of the project are defined. */
+    /** The interval that the published benchmarks use. */
     public static final Duration INTERVAL = Duration.ofMillis(5);
 
     private final Client client;
@@ -40,15 +40,15 @@ public final class AnswerProbe implements AutoCloseable {
         this.sender = Thread.ofPlatform().daemon().name("answer-probe").unstarted(this::send);
     }
 
-    /** Starts one with a request every 5 ms. */
+    /** Starts a probe that sends a request every 5 ms. */
     public static AnswerProbe start(Client client, String ip) {
         return start(client, ip, INTERVAL);
     }
 
     /**
-     * Starts one.
+     * Starts a probe.
      *
-     * @param interval at least 0.5 ms: a MAC is used again only when its last request cannot be answered any more
+     * @param interval at least 0.5 ms, so that a source MAC is reused only after its last request has timed out
      */
     public static AnswerProbe start(Client client, String ip, Duration interval) {
         Questions questions = new Questions(ANSWER_LIMIT);
@@ -70,7 +70,7 @@ public final class AnswerProbe implements AutoCloseable {
             try {
                 client.inject(request);
             } catch (IllegalStateException e) {
-                // The interface is down: a request without answer.
+                // The interface is down, so the request counts as unanswered.
             }
         }
     }
@@ -110,12 +110,12 @@ public final class AnswerProbe implements AutoCloseable {
         }
     }
 
-    /** All so far, but for the last ones that may still be answered. */
+    /** Returns the results so far, except for the latest requests, which may still get a reply. */
     public AnswerReport report() {
         return questions.report();
     }
 
-    /** Ends it; reports can still be asked for. May be repeated. */
+    /** Stops the probe. Reports remain available. Idempotent. */
     @Override
     public void close() {
         closed = true;

@@ -10,23 +10,23 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a row of questions for one address shows, by ARP or by neighbour discovery. Immutable; times by {@link System#nanoTime}.
+ * The results of a series of ARP or NDP requests for one IP. Immutable. Times are from {@link System#nanoTime}.
  *
- * @param questions in the order in which they were sent
+ * @param questions the requests, in the order in which they were sent
  */
 public record AnswerReport(List<Question> questions) {
     /**
-     * One question.
+     * One request.
      *
      * @param sentAt when it passed the client's interface
-     * @param answers all of them, in the order in which they came
+     * @param answers all replies, in order of arrival
      */
     public record Question(long sentAt, List<Answer> answers) {
         public Question {
             answers = List.copyOf(answers);
         }
 
-        /** The MACs that the answers name. */
+        /** Returns the MACs in the replies. */
         Set<MacAddress> macs() {
             Set<MacAddress> macs = new LinkedHashSet<>();
             answers.forEach(answer -> macs.add(answer.mac));
@@ -35,18 +35,18 @@ public record AnswerReport(List<Question> questions) {
     }
 
     /**
-     * One answer.
+     * One reply.
      *
-     * @param mac that has the address, by its sender
+     * @param mac the MAC to which the reply resolves the IP
      * @param at when it passed the client's interface
      */
     public record Answer(MacAddress mac, long at) {}
 
     /**
-     * Requests that two nodes or more answered.
+     * The requests to which several nodes replied.
      *
-     * @param count how many
-     * @param duration from the first of them to the last; zero also if there is none
+     * @param count the number of such requests
+     * @param duration the time from the first to the last; zero if there is none
      */
     public record Doubled(int count, Duration duration) {}
 
@@ -54,7 +54,7 @@ public record AnswerReport(List<Question> questions) {
         questions = List.copyOf(questions);
     }
 
-    /** The requests that were sent from {@code from} on and before {@code until}. */
+    /** Returns the requests that were sent from {@code from} (inclusive) to {@code until} (exclusive). */
     public AnswerReport between(long from, long until) {
         return new AnswerReport(questions.stream()
                 .filter(question -> question.sentAt - from >= 0 && question.sentAt - until < 0)
@@ -65,24 +65,24 @@ public record AnswerReport(List<Question> questions) {
         return questions.size();
     }
 
-    /** How many were not answered by anybody. */
+    /** Returns the number of requests without a reply. */
     public int unanswered() {
         return (int) questions.stream().filter(q -> q.answers.isEmpty()).count();
     }
 
-    /** How many were answered by this one, alone or not. */
+    /** Returns the number of requests that got a reply with this MAC, whether or not there were other replies. */
     public int answeredBy(MacAddress mac) {
         return (int) questions.stream().filter(q -> q.macs().contains(mac)).count();
     }
 
-    /** Everybody who answered. */
+    /** Returns the MACs in all replies. */
     public Set<MacAddress> answerers() {
         Set<MacAddress> all = new TreeSet<>();
         questions.forEach(question -> all.addAll(question.macs()));
         return all;
     }
 
-    /** Of all that is in this report; ask {@link #between} first where there may have been two moves. */
+    /** Covers the whole report. If the IP may have moved twice, select one move with {@link #between} first. */
     public Doubled doubled() {
         List<Question> doubled =
                 questions.stream().filter(q -> q.macs().size() > 1).toList();
@@ -91,7 +91,7 @@ public record AnswerReport(List<Question> questions) {
                 : new Doubled(doubled.size(), Duration.ofNanos(doubled.getLast().sentAt - doubled.getFirst().sentAt));
     }
 
-    /** The longest time in which each request was answered by two nodes or more; zero if there was none, or one alone. */
+    /** Returns the longest period in which several nodes replied to every request; zero for fewer than two requests. */
     public Duration longestDoubled() {
         long longest = 0;
         long begin = 0;
@@ -105,7 +105,7 @@ public record AnswerReport(List<Question> questions) {
         return Duration.ofNanos(longest);
     }
 
-    /** The longest time between two requests that were answered, from the first request on and to the last; zero if there was none. */
+    /** Returns the longest period without a reply, including at the start and the end; zero if there was none. */
     public Duration longestSilence() {
         if (questions.isEmpty()) {
             return Duration.ZERO;
@@ -121,7 +121,7 @@ public record AnswerReport(List<Question> questions) {
         return Duration.ofNanos(Math.max(longest, questions.getLast().sentAt - last));
     }
 
-    /** The longest time between two requests: how long this client itself stood still. */
+    /** Returns the longest time between two requests, which shows how long the client itself stalled. */
     public Duration largestGap() {
         long largest = 0;
         for (int i = 1; i < questions.size(); i++) {
@@ -130,7 +130,7 @@ public record AnswerReport(List<Question> questions) {
         return Duration.ofNanos(largest);
     }
 
-    /** Who answered alone, and when; requests that nobody or two have answered end no entry. */
+    /** Returns the periods in which one MAC replied alone. Requests with no reply or several do not end a period. */
     public List<Tenure<MacAddress>> owners() {
         List<Tenure<MacAddress>> owners = new ArrayList<>();
         for (Question question : questions) {
@@ -149,9 +149,9 @@ public record AnswerReport(List<Question> questions) {
     }
 
     /**
-     * Who answered when, in words: {@code 0-35 ms 02:..., 40-55 ms nobody, ...}.
+     * Formats a timeline of the replies, such as {@code 0-35 ms 02:..., 40-55 ms nobody, ...}.
      *
-     * @param begin from which the times count
+     * @param begin the time that is shown as 0
      */
     public String story(long begin) {
         List<Tenure<String>> parts = new ArrayList<>();
@@ -177,7 +177,7 @@ public record AnswerReport(List<Question> questions) {
         return nanos / 1_000_000;
     }
 
-    /** For messages: numbers, not the requests. */
+    /** Returns a summary for failure messages. */
     @Override
     public String toString() {
         Doubled doubled = doubled();

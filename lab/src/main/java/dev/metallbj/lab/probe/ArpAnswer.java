@@ -4,9 +4,9 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
 
 /**
- * One answer to one ARP request.
+ * A reply to an ARP request or neighbor solicitation.
  *
- * @param mac that the answer says has the address
- * @param latency from just before the request was sent until the answer passed the interface
+ * @param mac the MAC to which the reply resolves the IP
+ * @param latency from just before the request was sent until the reply passed the interface
  */
 public record ArpAnswer(MacAddress mac, Duration latency) {}

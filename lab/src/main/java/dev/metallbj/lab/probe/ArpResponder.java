@@ -9,8 +9,8 @@ import java.sql.Timestamp;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Answers broadcast ARP requests for one address with a MAC that need not be its own: a fabric with ARP suppression, which goes on answering for
- * hosts that have died, or a proxy. What is asked by unicast it leaves alone. A thread of its own until it is closed.
+ * Replies to broadcast ARP requests for one IP with any MAC, and ignores unicast requests. This simulates a proxy, or a
+ * fabric with ARP suppression that keeps replying for dead hosts. Runs its own thread until it is closed.
  */
 public final class ArpResponder implements AutoCloseable {
     private final FrameReader reader;
@@ -27,12 +27,12 @@ public final class ArpResponder implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a responder.
      *
-     * @param namespace the segment's, for a switch; or a host's
-     * @param interfaceName as {@code Segment.BRIDGE}
-     * @param ip IPv4
-     * @param mac that its answers name, and come from
+     * @param namespace the segment's namespace to simulate a switch, or a host's
+     * @param interfaceName such as {@code Segment.BRIDGE}
+     * @param ip an IPv4 address
+     * @param mac the MAC in the replies, which is also their source address
      */
     public static ArpResponder start(Namespace namespace, String interfaceName, String ip, MacAddress mac) {
         IpAddress address = IpAddress.parse(ip);
@@ -63,7 +63,7 @@ public final class ArpResponder implements AutoCloseable {
         }
     }
 
-    /** How many requests so far. */
+    /** Returns the number of replies sent so far. */
     public int answered() {
         return answered.get();
     }

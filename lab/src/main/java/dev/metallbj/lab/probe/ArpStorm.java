@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A segment full of ARP requests, as a broken or hostile host makes it: every millisecond some for addresses that nobody announces and some
- * for addresses that somebody does, in turns, from one client. Has a thread of its own until it is closed.
+ * Floods the segment with ARP requests from one client, as a broken or hostile host would. It sends a batch every
+ * millisecond, for announced and unannounced IPs. Runs its own thread until it is closed.
  */
 public final class ArpStorm implements AutoCloseable {
     private static final long BEAT_NANOS = 1_000_000;
 
     /**
-     * What is asked for, and how often.
+     * One part of the traffic.
      *
-     * @param addresses in turns
-     * @param perMillisecond requests, 0 for none
+     * @param addresses the IPs to request, in rotation
+     * @param perMillisecond the number of requests; may be 0
      */
     public record Part(List<String> addresses, int perMillisecond) {}
 
@@ -31,7 +31,7 @@ public final class ArpStorm implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("arp-storm").unstarted(this::run);
     }
 
-    /** Frames that are made once and sent in turns. One thread. */
+    /** Prebuilt frames that are sent in rotation. Used by one thread. */
     private static final class Stream {
         private final byte[][] frames;
         private final int perMillisecond;
@@ -51,7 +51,7 @@ public final class ArpStorm implements AutoCloseable {
         }
     }
 
-    /** Starts one; not from the client that probes, whose measurements it would disturb. */
+    /** Starts a storm. Use a separate client, because the storm would disturb the measurements of a probing client. */
     public static ArpStorm start(Client client, List<Part> parts) {
         ArpStorm storm = new ArpStorm(client, parts);
         storm.thread.start();
@@ -71,7 +71,9 @@ public final class ArpStorm implements AutoCloseable {
         }
     }
 
-    /** Requests so far. Beats that a busy machine missed are not made up for, so that this tells whether the storm was as strong as it should. */
+    /**
+     * Returns the number of requests sent. Batches that a busy machine missed are skipped, so this shows the real rate.
+     */
     public long sent() {
         return sent.get();
     }

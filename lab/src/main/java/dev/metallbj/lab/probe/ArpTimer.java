@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times answers to ARP requests as they are on the wire: from the moment the request leaves the client's interface to the moment the answer
- * reaches it, both stamped by the kernel and compared as they are, which is exact to the microsecond ({@link Wire} translates the stamps to
- * this JVM's clock). How late this JVM gets to run does not count. One request at a time, from one thread.
+ * Measures ARP latency on the wire, from the request leaving the client's interface to the reply reaching it. It
+ * subtracts the two kernel timestamps directly, unlike {@link Wire}, so the result is accurate to a microsecond and
+ * independent of this JVM's scheduling. Send one request at a time, from one thread.
  */
 public final class ArpTimer implements AutoCloseable {
     private final Client client;
@@ -26,7 +26,7 @@ public final class ArpTimer implements AutoCloseable {
         this.reader = reader;
     }
 
-    /** Begins to listen on the client's first interface. */
+    /** Starts to capture on the client's first interface. */
     public static ArpTimer on(Client client) {
         var port = client.host().port();
         FrameReader reader = FrameReader.open(client.host().namespace(), port.interfaceName(), "arp", "arp-timer");
@@ -36,10 +36,10 @@ public final class ArpTimer implements AutoCloseable {
     }
 
     /**
-     * Asks who has an IPv4 address and waits for the first answer.
+     * Sends a request for an IPv4 address and waits for the first reply.
      *
-     * @param limit for this JVM to see it
-     * @return empty if none came
+     * @param limit how long to wait
+     * @return the latency, or empty if no reply arrived
      */
     public synchronized Optional<Duration> ask(IpAddress ip, Duration limit) {
         asked = ip;

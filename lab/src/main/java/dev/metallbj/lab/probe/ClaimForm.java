@@ -9,27 +9,27 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Every way in which a host says on the segment that it has an address: by ARP (RFC 826, RFC 5227), and by neighbour discovery (RFC 4861). All by
- * broadcast or multicast, but for those that are called unicast: these a host sees only if they are sent to it.
+ * The kinds of frame with which a host can claim an IP, by ARP (RFC 826, RFC 5227) or NDP (RFC 4861). They are
+ * broadcast or multicast, except for the unicast forms, which only their destination receives.
  */
 public enum ClaimForm {
-    /** Operation 1, sender and target the same address. */
+    /** An ARP request whose sender and target IP are the same. */
     GRATUITOUS_REQUEST(true),
-    /** Operation 2, sender and target the same address. */
+    /** An ARP reply whose sender and target IP are the same. */
     GRATUITOUS_REPLY(true),
-    /** Operation 2 to everybody, about another target. */
+    /** A broadcast ARP reply with another target IP. */
     BROADCAST_REPLY(true),
-    /** Operation 2 to one station. */
+    /** An ARP reply to one host. */
     UNICAST_REPLY(true),
-    /** A question for another address whose sender has this one. */
+    /** An ARP request for another IP, with the claimed IP as the sender. */
     REQUEST_FROM(true),
-    /** The same to one station, as kernels probe a neighbour that they know. */
+    /** Like {@link #REQUEST_FROM}, but unicast, as when a kernel probes a known neighbor. */
     UNICAST_REQUEST_FROM(true),
-    /** To all nodes, with Override. */
+    /** An advertisement to all nodes, with the Override flag. */
     UNSOLICITED_OVERRIDE(false),
-    /** To all nodes, without Override, as proxies send it. */
+    /** An advertisement to all nodes without the Override flag, as proxies send it. */
     UNSOLICITED(false),
-    /** To one station, Solicited and Override. */
+    /** An advertisement to one host, with the Solicited and Override flags. */
     SOLICITED(false);
 
     private final boolean arp;
@@ -38,17 +38,17 @@ public enum ClaimForm {
         this.arp = arp;
     }
 
-    /** Those of ARP, or those of neighbour discovery. */
+    /** Returns the forms for the IP's family. */
     public static List<ClaimForm> of(IpAddress ip) {
         return Arrays.stream(values()).filter(form -> form.arp == ip.isV4()).toList();
     }
 
     /**
-     * A frame in this form.
+     * Builds a frame in this form.
      *
-     * @param claimant who says so
-     * @param ip that it says to have; of the form's family
-     * @param station receiver of the unicast forms
+     * @param claimant the MAC of the claiming host
+     * @param ip the claimed IP, of this form's family
+     * @param station the destination of the unicast forms
      */
     public byte[] frame(MacAddress claimant, IpAddress ip, MacAddress station) {
         IpAddress other = IpAddress.parse(arp ? AddressPlan.PROBE_SENDER : AddressPlan.PROBE_SENDER_V6);

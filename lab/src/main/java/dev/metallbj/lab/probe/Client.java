@@ -19,37 +19,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A machine on the segment that uses services. Addresses are text, IPv4 or IPv6, unless said otherwise. Any thread. */
+/** A host that uses Services. IPs are IPv4 or IPv6 strings, unless a method states otherwise. Thread-safe. */
 public final class Client {
     private static final Duration ARP_WINDOW = Duration.ofMillis(300);
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final Host host;
     private final Injector injector;
 
-    /** @param run at whose end it is closed */
+    /** @param run closes the client when it ends */
     public Client(Host host, Run run) {
         this.host = host;
         this.injector = Injector.open(host.namespace(), host.port().interfaceName());
         run.onClose(injector);
     }
 
-    /** The machine itself. */
+    /** Returns the underlying host. */
     public Host host() {
         return host;
     }
 
-    /** Of its interface on the segment. */
+    /** Returns the MAC of the client's interface. */
     public MacAddress mac() {
         return MacAddress.parse(host.addresses().mac());
     }
 
-    /** Asks who has an IPv4 address, by broadcast; all answers within 300 ms, in the order in which they came. */
+    /** Broadcasts an ARP request and returns all replies within 300 ms, in order of arrival. */
     public List<ArpAnswer> arp(String ip) {
         return arp(ip, ARP_WINDOW);
     }
 
-    /** As {@link #arp(String)}, with another window. It always lasts the whole window: a second answer is what one looks for. */
+    /**
+     * Like {@link #arp(String)}, with another window. Always waits for the whole window, to detect duplicate replies.
+     */
     public List<ArpAnswer> arp(String ip, Duration window) {
         IpAddress address = IpAddress.parse(ip);
         try (Wire wire = Wire.on(
@@ -67,7 +69,7 @@ public final class Client {
         }
     }
 
-    /** As {@link #arp(String, Duration)}, for an IPv6 address: by multicast solicitation (RFC 4861). */
+    /** Like {@link #arp(String, Duration)}, for an IPv6 address, with a multicast solicitation (RFC 4861). */
     public List<ArpAnswer> ndp(String ip, Duration window) {
         IpAddress address = IpAddress.parse(ip);
         try (Wire wire = Wire.on(host.port(), "icmp6 and ip6[40] = " + Ndp.ADVERTISEMENT)) {
@@ -88,17 +90,17 @@ public final class Client {
         }
     }
 
-    /** As {@link #resolve(String, Duration)}, within 300 ms. */
+    /** Like {@link #resolve(String, Duration)}, with a window of 300 ms. */
     public List<ArpAnswer> resolve(String ip) {
         return resolve(ip, ARP_WINDOW);
     }
 
-    /** Every answer to one question by ARP or neighbour discovery, whichever the address is resolved by. */
+    /** Resolves an IP by ARP or NDP, depending on its family, and returns all replies. */
     public List<ArpAnswer> resolve(String ip, Duration window) {
         return ip.indexOf(':') >= 0 ? ndp(ip, window) : arp(ip, window);
     }
 
-    /** The frame by which this machine asks who has an IPv4 address. */
+    /** Builds this client's ARP request for an IPv4 address. */
     public byte[] arpRequest(IpAddress address) {
         return new ArpPacket(
                         MacAddress.BROADCAST,
@@ -112,7 +114,7 @@ public final class Client {
     }
 
     /**
-     * Sends any frame as it is.
+     * Sends a raw frame.
      *
      * @throws IllegalStateException if the interface is down
      */
@@ -120,30 +122,30 @@ public final class Client {
         injector.send(frame);
     }
 
-    /** Whether an ICMP echo is answered within {@code limit}. */
+    /** Returns whether an ICMP echo request gets a reply within {@code limit}. */
     public boolean ping(String ip, Duration limit) {
         try {
             return host.namespace().call(() -> InetAddress.getByName(ip).isReachable((int) limit.toMillis()));
         } catch (IOException e) {
-            return false; // no route, or nobody answers ARP for it
+            return false; // no route, or no ARP reply
         }
     }
 
     /**
-     * GET /.
+     * Sends {@code GET /}.
      *
-     * @throws IOException if there is no whole reply within about 2 s
+     * @throws IOException if there is no complete response within about 2 s
      */
     public Http.Reply http(String ip, int port) throws IOException {
         String literal = ip.indexOf(':') >= 0 ? "[" + ip + "]" : ip;
-        return Http.get(host.namespace(), "http://" + literal + ":" + port + "/", LIMIT, Map.of());
+        return Http.get(host.namespace(), "http://" + literal + ":" + port + "/", REQUEST_TIMEOUT, Map.of());
     }
 
-    /** What a UDP server answers to {@code text} within 2 s; empty if nothing comes back. */
+    /** Sends a datagram and returns the response, or empty if none arrives within 2 s. */
     public Optional<String> udp(String ip, int port, String text) {
         SocketAddress server = new InetSocketAddress(ip, port);
         try (DatagramSocket socket = host.namespace().call(() -> new DatagramSocket())) {
-            socket.setSoTimeout((int) LIMIT.toMillis());
+            socket.setSoTimeout((int) REQUEST_TIMEOUT.toMillis());
             socket.connect(server);
             byte[] payload = text.getBytes(StandardCharsets.UTF_8);
             socket.send(new DatagramPacket(payload, payload.length));
@@ -155,7 +157,7 @@ public final class Client {
         }
     }
 
-    /** The MAC that its kernel holds for an address now; empty if it knows none. */
+    /** Returns the MAC in the kernel's neighbor cache, or empty if there is none. */
     public Optional<MacAddress> neighbour(String ip) {
         String[] words = host.namespace().ip("neigh", "show", "to", ip).trim().split("\\s+");
         for (int i = 0; i < words.length - 1; i++) {
@@ -166,14 +168,14 @@ public final class Client {
         return Optional.empty();
     }
 
-    /** Has its kernel forget all neighbours. */
+    /** Flushes the kernel's neighbor cache. */
     public void flushNeighbours() {
         host.namespace().ip("neigh", "flush", "all");
     }
 
     /**
-     * Has its kernel doubt after a second what it knows of a neighbour, rather than after half a minute: used again, the neighbour is asked by unicast a second later,
-     * three times, and by everybody's address when it has not answered.
+     * Makes neighbor cache entries become stale after one second instead of 30. One second after a stale entry is used,
+     * the kernel sends up to three unicast probes, and then falls back to broadcast or multicast.
      */
     public void doubtNeighboursSoon() {
         for (String family : List.of("ipv4", "ipv6")) {
@@ -183,7 +185,7 @@ public final class Client {
         }
     }
 
-    /** Captures on its interface. */
+    /** Starts a capture on the client's interface. */
     public Wire capture(String filter) {
         return Wire.on(host.port(), filter);
     }

@@ -6,7 +6,7 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** An Ethernet frame that was captured. Immutable as long as nobody writes to its bytes. */
+/** A captured Ethernet frame. Immutable, provided that callers do not modify its bytes. */
 public final class Frame {
     private final long nanoTime;
     private final byte[] bytes;
@@ -16,27 +16,27 @@ public final class Frame {
         this.bytes = bytes;
     }
 
-    /** When it passed the interface, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the frame passed the interface. */
     public long nanoTime() {
         return nanoTime;
     }
 
-    /** From the Ethernet header on, without checksum; as much of it as was captured. Not a copy. */
+    /** Returns the captured bytes, from the Ethernet header on and without the checksum. The array is not a copy. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** Sender of the frame. */
+    /** Returns the source MAC. */
     public MacAddress source() {
         return MacAddress.ofBytes(bytes, MacAddress.LENGTH);
     }
 
-    /** Receiver of the frame. */
+    /** Returns the destination MAC. */
     public MacAddress destination() {
         return MacAddress.ofBytes(bytes, 0);
     }
 
-    /** The ARP packet in it; empty if it is something else or malformed. */
+    /** Returns the ARP packet, or empty if the frame is malformed or not ARP. */
     public Optional<ArpPacket> arp() {
         return ArpPacket.decode(bytes, bytes.length) instanceof ArpPacket.Decoded.Valid valid
                 ? Optional.of(valid.packet())

@@ -10,14 +10,14 @@ import org.pcap4j.core.PcapNativeException;
 import org.pcap4j.core.PcapNetworkInterface.PromiscuousMode;
 
 /**
- * A capture and the thread that reads it, from {@link #start} until it is closed or the interface is gone.
+ * A capture and the thread that reads it, from {@link #start} until it is closed or the interface is removed.
  *
- * <p>In immediate mode, so that a frame is there within microseconds of the wire; the ring holds some 10,000 short frames.
+ * <p>Immediate mode delivers a frame within microseconds. The ring buffer holds about 10,000 short frames.
  */
 final class FrameReader implements AutoCloseable {
-    private static final int LONGEST_FRAME = 1_514;
+    private static final int MAX_FRAME_LENGTH = 1_514;
     private static final int RING_BYTES = 8 << 20;
-    // Only bounds how long a quiet read sleeps; immediate mode does not wait for it.
+    // Only limits how long an idle read sleeps. In immediate mode, frames do not wait for it.
     private static final int READ_TIMEOUT_MILLIS = 100;
 
     private final PcapHandle handle;
@@ -25,12 +25,12 @@ final class FrameReader implements AutoCloseable {
     private Listener listener = (frame, stamp) -> {};
     private Runnable onEnd = () -> {};
 
-    /** Takes frames on the reader's thread. */
+    /** Receives frames on the reader's thread. */
     interface Listener {
         /**
-         * Takes one frame.
+         * Handles one frame.
          *
-         * @param stamp the kernel's time
+         * @param stamp the kernel's timestamp
          */
         void frame(byte[] frame, Timestamp stamp);
     }
@@ -41,16 +41,16 @@ final class FrameReader implements AutoCloseable {
     }
 
     /**
-     * Opens a capture; from now on the ring keeps what passes the filter.
+     * Opens a capture. The ring buffer collects matching frames immediately.
      *
-     * @param filter as for tcpdump (pcap-filter(7))
-     * @throws IllegalStateException if the interface or the filter does not allow it
+     * @param filter a pcap-filter(7) expression
+     * @throws IllegalStateException if the interface or the filter is invalid
      */
     static FrameReader open(Namespace namespace, String interfaceName, String filter, String threadName) {
         return open(namespace, interfaceName, filter, threadName, PcapDirection.INOUT);
     }
 
-    /** As {@link #open(Namespace, String, String, String)}, without what the host itself sends. */
+    /** Like {@link #open(Namespace, String, String, String)}, but only for received frames. */
     static FrameReader openReceived(Namespace namespace, String interfaceName, String filter, String threadName) {
         return open(namespace, interfaceName, filter, threadName, PcapDirection.IN);
     }
@@ -74,7 +74,7 @@ final class FrameReader implements AutoCloseable {
     private static PcapHandle openHandle(Namespace namespace, String interfaceName, PcapDirection direction)
             throws PcapNativeException {
         return namespace.call(() -> new PcapHandle.Builder(interfaceName)
-                .snaplen(LONGEST_FRAME)
+                .snaplen(MAX_FRAME_LENGTH)
                 .bufferSize(RING_BYTES)
                 .promiscuousMode(PromiscuousMode.PROMISCUOUS)
                 .immediateMode(true)
@@ -83,15 +83,15 @@ final class FrameReader implements AutoCloseable {
                 .build());
     }
 
-    /** Begins to read; once. */
+    /** Starts the reader thread. Call it only once. */
     void start(Listener frames) {
         start(frames, () -> {});
     }
 
     /**
-     * As {@link #start(Listener)}.
+     * Like {@link #start(Listener)}.
      *
-     * @param ended is run on the reader's thread when it reads no more
+     * @param ended runs on the reader's thread when it stops
      */
     void start(Listener frames, Runnable ended) {
         listener = frames;
@@ -103,15 +103,15 @@ final class FrameReader implements AutoCloseable {
         try {
             handle.loop(-1, (byte[] frame) -> listener.frame(frame, handle.getTimestamp()));
         } catch (InterruptedException e) {
-            // breakLoop() ends a loop this way: close() was called.
+            // close() has called breakLoop(), which ends the loop with this exception.
         } catch (PcapNativeException | NotOpenException e) {
-            // The interface is gone: no more frames.
+            // The interface was removed.
         } finally {
             onEnd.run();
         }
     }
 
-    /** Ends the thread, then the capture. May be repeated. */
+    /** Stops the thread, then closes the capture. Idempotent. */
     @Override
     public void close() {
         try {

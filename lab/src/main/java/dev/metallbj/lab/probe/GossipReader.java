@@ -6,7 +6,7 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.speaker.packet.EthernetFrame;
 import java.util.List;
 
-/** Reads what speakers tell each other by UDP off captured frames. One thread. */
+/** Decodes the speakers' UDP gossip from captured frames. Use from one thread. */
 public final class GossipReader {
     private static final int TYPE_IPV4 = 0x0800;
     private static final int SHORTEST_IPV4 = 20;
@@ -14,12 +14,12 @@ public final class GossipReader {
 
     private final DatagramDecoder decoder;
 
-    /** @param encryption theirs */
+    /** @param encryption the encryption that the speakers use */
     public GossipReader(Encryption encryption) {
         this.decoder = new DatagramDecoder(encryption);
     }
 
-    /** The messages in a frame; none if it is no gossip over IPv4. */
+    /** Returns the messages in a frame, or none if it is not gossip over IPv4. */
     public List<Message> messages(Frame frame) {
         byte[] bytes = frame.bytes();
         int ip = EthernetFrame.HEADER_LENGTH;

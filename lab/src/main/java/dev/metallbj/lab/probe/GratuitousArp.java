@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A frame by which a host tells all others that it has an address: sender and target address are the same (RFC 5227 sections 2.3 and 3).
+ * A gratuitous ARP packet, whose sender and target IP are the same (RFC 5227 sections 2.3 and 3).
  *
- * @param nanoTime when the frame passed the interface, by {@link System#nanoTime}
- * @param packet what it says; its form is {@link #form}
+ * @param nanoTime the {@link System#nanoTime} at which the frame passed the interface
+ * @param packet the decoded packet
  */
 public record GratuitousArp(long nanoTime, ArpPacket packet) {
-    /** Which of the two forms a packet has; some hosts take note of the one only, some of the other. */
+    /** The ARP operation. Some hosts accept only requests, and others only replies. */
     public enum Form {
         /** Operation 1. */
         REQUEST,
@@ -22,7 +22,7 @@ public record GratuitousArp(long nanoTime, ArpPacket packet) {
         REPLY
     }
 
-    /** Reads a frame; empty if it is anything else. */
+    /** Decodes a frame. Returns empty if it is not a gratuitous ARP packet. */
     public static Optional<GratuitousArp> of(Frame frame) {
         return frame.arp()
                 .filter(arp -> arp.senderIp().equals(arp.targetIp()))
@@ -31,28 +31,28 @@ public record GratuitousArp(long nanoTime, ArpPacket packet) {
                 .map(arp -> new GratuitousArp(frame.nanoTime(), arp));
     }
 
-    /** Whether a frame is one for this address, whoever sent it. */
+    /** Matches gratuitous ARP packets for this IP from any sender. */
     public static Predicate<Frame> about(String ip) {
         IpAddress address = IpAddress.parse(ip);
         return frame -> of(frame).filter(arp -> arp.ip().equals(address)).isPresent();
     }
 
-    /** Of this packet. */
+    /** Returns whether this packet is a request or a reply. */
     public Form form() {
         return packet.operation() == ArpView.REQUEST ? Form.REQUEST : Form.REPLY;
     }
 
-    /** The address that is claimed. */
+    /** Returns the claimed IP. */
     public IpAddress ip() {
         return packet.senderIp();
     }
 
-    /** Who claims to have it. */
+    /** Returns the MAC of the claiming host. */
     public MacAddress mac() {
         return packet.senderMac();
     }
 
-    /** In the words of tcpdump(8). */
+    /** Formats the packet as tcpdump(8) does. */
     @Override
     public String toString() {
         return switch (form()) {

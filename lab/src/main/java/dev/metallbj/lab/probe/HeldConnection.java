@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A TCP connection with an HTTP request every second, each answered before the next one is sent. One thread; times by {@link System#nanoTime}. */
+/**
+ * A TCP connection that sends an HTTP request every second, after the previous response has arrived. Used by one
+ * thread. Times are from {@link System#nanoTime}.
+ */
 final class HeldConnection {
     static final long PACE_NANOS = 1_000_000_000;
     private static final long LIMIT_NANOS = HeldConnections.LIMIT.toNanos();
@@ -31,9 +34,9 @@ final class HeldConnection {
     private String failure = "";
 
     /**
-     * Begins to connect.
+     * Starts to connect.
      *
-     * @param first when the first request is to be sent
+     * @param first when to send the first request
      */
     HeldConnection(InetSocketAddress target, Selector selector, long first) throws IOException {
         this.target = target;
@@ -45,11 +48,11 @@ final class HeldConnection {
         try {
             channel.connect(target);
         } catch (IOException e) {
-            end(e.toString()); // no route, or nobody answers ARP for it
+            end(e.toString()); // no route, or no ARP reply
         }
     }
 
-    /** The selector has something for it. */
+    /** Handles a ready selection key. */
     void progress(SelectionKey key) {
         try {
             if (key.isConnectable()) {
@@ -75,7 +78,7 @@ final class HeldConnection {
         answers++;
     }
 
-    /** The body of an answer, once all of it is there. */
+    /** Returns the body of a response, or empty while the response is incomplete. */
     static Optional<String> body(String answer) {
         int end = answer.indexOf("\r\n\r\n");
         if (end < 0) {
@@ -88,7 +91,7 @@ final class HeldConnection {
                 : Optional.of(body);
     }
 
-    /** Sends a request if one is due, and ends what has waited too long. */
+    /** Sends a request if one is due, and fails the connection if a response is overdue. */
     void turn(long now) {
         if (!failure.isEmpty()) {
             return;
@@ -107,7 +110,7 @@ final class HeldConnection {
         nextRequest = now + PACE_NANOS;
         patientUntil = now + LIMIT_NANOS;
         try {
-            channel.write(ByteBuffer.wrap(REQUEST)); // fits into every send buffer
+            channel.write(ByteBuffer.wrap(REQUEST)); // always fits into the send buffer
         } catch (IOException e) {
             end(e.toString());
         }
@@ -122,7 +125,7 @@ final class HeldConnection {
         try {
             channel.close();
         } catch (IOException e) {
-            // It is closed all the same.
+            // The channel is closed anyway.
         }
     }
 

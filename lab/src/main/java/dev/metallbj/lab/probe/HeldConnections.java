@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Users who stay: TCP connections that are opened once, with an HTTP request every second on each. One that ends is not opened again. One thread does it all,
- * inside the client's namespace, until it is closed; any thread may ask.
+ * Keeps long-lived TCP connections open and sends an HTTP request on each every second. A broken connection is not
+ * reopened. One thread in the client's namespace does all I/O until this object is closed. Thread-safe.
  */
 public final class HeldConnections implements AutoCloseable {
-    /** A connection without an answer for so long counts as broken: TCP goes on for minutes, and people do not. */
+    /**
+     * A connection without a response for this long counts as broken. TCP would retry for minutes, but users give up.
+     */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final long TURN_MILLIS = 20;
@@ -30,10 +32,10 @@ public final class HeldConnections implements AutoCloseable {
     }
 
     /**
-     * Begins to open them; returns at once.
+     * Starts to open the connections and returns immediately.
      *
-     * @param ips each gets as many as the others, or one less
-     * @param port behind it is a server that keeps HTTP connections
+     * @param ips the connections are spread evenly over these
+     * @param port the port of a server that supports HTTP keep-alive
      */
     public static HeldConnections open(Client client, List<String> ips, int port, int count) {
         List<InetSocketAddress> targets = new ArrayList<>();
@@ -61,7 +63,7 @@ public final class HeldConnections implements AutoCloseable {
             synchronized (this) {
                 long now = System.nanoTime();
                 for (InetSocketAddress target : targets) {
-                    // Not all at the same moment of each second.
+                    // Spread the requests over each second.
                     long first = now + HeldConnection.PACE_NANOS * connections.size() / count;
                     connections.add(new HeldConnection(target, selector, first));
                 }
@@ -80,12 +82,14 @@ public final class HeldConnections implements AutoCloseable {
         }
     }
 
-    /** All so far. */
+    /** Returns the results so far. */
     public synchronized HeldReport report() {
         return new HeldReport(connections.stream().map(HeldConnection::report).toList());
     }
 
-    /** Waits until each has been answered once more or has ended, at most {@link #LIMIT} and a second; then all so far. */
+    /**
+     * Waits until each connection gets another response or breaks, at most {@link #LIMIT} plus a second, then reports.
+     */
     public HeldReport settledReport() {
         List<HeldReport.Held> before = report().connections();
         Await.until(LIMIT.plusSeconds(1), () -> isSettled(before));
@@ -103,7 +107,7 @@ public final class HeldConnections implements AutoCloseable {
         return now.size() == count;
     }
 
-    /** Ends all of them; the report can still be asked for. May be repeated. */
+    /** Closes all connections. The report remains available. Idempotent. */
     @Override
     public void close() {
         closed = true;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of connections that were to stay. Immutable.
+ * The results of long-lived connections. Immutable.
  *
  * @param connections in the order in which they were opened
  */
@@ -12,10 +12,10 @@ public record HeldReport(List<Held> connections) {
     /**
      * One connection.
      *
-     * @param ip that it was opened to
-     * @param answeredBy text of its answers; empty before the first
-     * @param answers how many
-     * @param failure how it ended; empty while it stands
+     * @param ip the destination IP
+     * @param answeredBy the body of its responses; empty before the first
+     * @param answers the number of responses
+     * @param failure why it broke; empty while it is open
      */
     public record Held(String ip, String answeredBy, int answers, Optional<String> failure) {}
 
@@ -23,12 +23,12 @@ public record HeldReport(List<Held> connections) {
         connections = List.copyOf(connections);
     }
 
-    /** Those that have ended. */
+    /** Returns the connections that broke. */
     public List<Held> broken() {
         return connections.stream().filter(held -> held.failure.isPresent()).toList();
     }
 
-    /** For messages: how many, and which have ended. */
+    /** Returns a summary for failure messages. */
     @Override
     public String toString() {
         return connections.size() + " connections, "

@@ -10,25 +10,28 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
-/** HTTP from inside a namespace, one connection a request. The simple client, because the others start threads. */
+/**
+ * Sends HTTP requests from inside a namespace, each on a new connection. Uses HttpURLConnection, because other clients
+ * start threads.
+ */
 public final class Http {
     private Http() {}
 
     /**
-     * What came back.
+     * A response.
      *
-     * @param status as 200
-     * @param contentType empty if there is none
-     * @param body as UTF-8
+     * @param status such as 200
+     * @param contentType empty if the header is missing
+     * @param body decoded as UTF-8
      */
     public record Reply(int status, String contentType, String body) {}
 
     /**
-     * GET.
+     * Sends a GET request.
      *
-     * @param limit for connecting and for each read
-     * @param headers of the request
-     * @throws IOException if there is no connection or no whole reply in time
+     * @param limit the timeout for connecting and for each read
+     * @param headers the request headers
+     * @throws IOException if the connection fails or the response is not complete in time
      */
     public static Reply get(Namespace namespace, String url, Duration limit, Map<String, String> headers)
             throws IOException {
@@ -36,7 +39,7 @@ public final class Http {
             var connection = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout((int) limit.toMillis());
             connection.setReadTimeout((int) limit.toMillis());
-            // A connection that was kept would be used again by a later request from another namespace.
+            // A pooled connection could be reused by a later request from another namespace.
             connection.setRequestProperty("Connection", "close");
             headers.forEach(connection::setRequestProperty);
             return read(connection);

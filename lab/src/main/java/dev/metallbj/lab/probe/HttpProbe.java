@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * A user of a Service who never rests: GET / at an even pace, each on a new connection, and notes who answered each: the text of the answer. One
- * thread does it all, inside the client's namespace, until it is closed; any thread may ask.
+ * Sends {@code GET /} to a Service at a fixed interval, each time on a new connection, and records the response body,
+ * which names the server. One thread in the client's namespace does all I/O until the probe is closed. Thread-safe.
  */
 public final class HttpProbe implements AutoCloseable {
-    /** An answer that takes longer than this counts as none: a lost SYN is repeated after a second. */
+    /** A response that takes longer counts as lost. This is just below the second after which a lost SYN is resent. */
     public static final Duration LIMIT = Duration.ofMillis(900);
 
-    /** As the outages of the cluster are told. */
+    /** The interval with which outages in the cluster tests are measured. */
     public static final Duration INTERVAL = Duration.ofMillis(10);
 
     private static final byte[] REQUEST = "GET / HTTP/1.0\r\nHost: probe\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -40,7 +40,7 @@ public final class HttpProbe implements AutoCloseable {
     private final List<Request> requests = new ArrayList<>();
     private volatile boolean closed;
 
-    /** One request; written by the probe's thread with the probe's monitor held. */
+    /** One request. The probe's thread writes it while holding the probe's monitor. */
     private static final class Request {
         private final long at = System.nanoTime();
         private State state = State.CONNECTING;
@@ -64,7 +64,7 @@ public final class HttpProbe implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("http-probe").unstarted(this::run);
     }
 
-    /** Starts one with a request every 10 ms. */
+    /** Starts a probe that sends a request every 10 ms. */
     public static HttpProbe start(Client client, String ip, int port) {
         HttpProbe probe = new HttpProbe(client, new InetSocketAddress(ip, port));
         probe.thread.start();
@@ -108,14 +108,14 @@ public final class HttpProbe implements AutoCloseable {
         }
         SocketChannel channel = SocketChannel.open();
         channel.configureBlocking(false);
-        // Closed at once: some thousand ports must last.
+        // Skip TIME_WAIT, or the ephemeral ports would run out.
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         Open open = new Open(request, channel, ByteBuffer.allocate(LONGEST_ANSWER));
         try {
             channel.connect(target);
             channel.register(selector, SelectionKey.OP_CONNECT, open);
         } catch (IOException e) {
-            end(open, State.LOST, e.toString()); // no route, or nobody answers ARP for it
+            end(open, State.LOST, e.toString()); // no route, or no ARP reply
         }
         return open;
     }
@@ -126,7 +126,7 @@ public final class HttpProbe implements AutoCloseable {
             if (key.isConnectable()) {
                 open.channel.finishConnect();
                 setState(open.request, State.CONNECTED);
-                open.channel.write(ByteBuffer.wrap(REQUEST)); // fits into every send buffer
+                open.channel.write(ByteBuffer.wrap(REQUEST)); // always fits into the send buffer
                 key.interestOps(SelectionKey.OP_READ);
             } else if (open.channel.read(open.answer) < 0) {
                 end(open, answered(open) ? State.ANSWERED : State.CUT);
@@ -142,8 +142,9 @@ public final class HttpProbe implements AutoCloseable {
     }
 
     /**
-     * Whether a connection that could not be finished never was one. The kernel says "refused" or "no route" of such; "reset" it says of one that
-     * stood, and broke before this thread looked at it (tcp(7), connect(2)).
+     * Returns whether a failed connection was never established. In that case the kernel reports "refused" or "no
+     * route". It reports "reset" for a connection that was established and broke before this thread polled it (tcp(7),
+     * connect(2)).
      */
     static boolean neverStood(IOException cause) {
         return cause instanceof ConnectException || cause instanceof NoRouteToHostException;
@@ -156,7 +157,7 @@ public final class HttpProbe implements AutoCloseable {
         return body > 0 && answer.startsWith("200", answer.indexOf(' ') + 1);
     }
 
-    /** Gives up what has taken too long; the oldest are first. */
+    /** Fails the requests that have timed out. The queue has the oldest first. */
     private void expire(Deque<Open> open) {
         long now = System.nanoTime();
         while (!open.isEmpty()) {
@@ -179,7 +180,7 @@ public final class HttpProbe implements AutoCloseable {
         try {
             open.channel.close();
         } catch (IOException e) {
-            // It is closed all the same.
+            // The channel is closed anyway.
         }
     }
 
@@ -187,7 +188,7 @@ public final class HttpProbe implements AutoCloseable {
         request.state = state;
     }
 
-    /** All so far, but for those that may still be answered. */
+    /** Returns the results so far, except for requests that may still get a response. */
     public synchronized HttpReport report() {
         List<UdpReport.Probe> answers = new ArrayList<>();
         List<Long> cut = new ArrayList<>();
@@ -201,14 +202,14 @@ public final class HttpProbe implements AutoCloseable {
                 }
                 case CUT -> cut.add(request.at);
                 default -> {
-                    // Under way.
+                    // The request is still in flight.
                 }
             }
         }
         return new HttpReport(new UdpReport(answers), cut, failures);
     }
 
-    /** Ends it; reports can still be asked for. May be repeated. */
+    /** Stops the probe. Reports remain available. Idempotent. */
     @Override
     public void close() {
         closed = true;

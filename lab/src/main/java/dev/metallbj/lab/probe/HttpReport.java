@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * What a row of HTTP requests shows, each on a connection of its own. Immutable; times by {@link System#nanoTime}.
+ * The results of a series of HTTP requests, each on its own connection. Immutable. Times are from {@link
+ * System#nanoTime}.
  *
- * @param answers those that were answered or lost: a request is lost if its connection was not made in time, or refused
- * @param cut when those were sent whose connection stood and broke before the answer was there. A connection that is under way while its
- *     address moves to another node breaks, as with every load balancer that keeps no state between nodes; a client tries again
- * @param reasons why requests were lost, for messages
+ * @param answers the successful and the lost requests; a request is lost if its connection timed out or was refused
+ * @param cut the send times of requests whose established connection broke. This happens to a request in flight when
+ *     its IP moves, as with any load balancer that shares no state between nodes, and a retry succeeds.
+ * @param reasons why requests were lost, for failure messages
  */
 public record HttpReport(UdpReport answers, List<Long> cut, SortedSet<String> reasons) {
     public HttpReport {
@@ -18,12 +19,12 @@ public record HttpReport(UdpReport answers, List<Long> cut, SortedSet<String> re
         reasons = Collections.unmodifiableSortedSet(reasons);
     }
 
-    /** How many got no answer, those that were cut not counted. */
+    /** Returns the number of lost requests, not counting those whose connection was cut. */
     public int lost() {
         return answers.lost();
     }
 
-    /** For messages: numbers, not the requests. */
+    /** Returns a summary for failure messages. */
     @Override
     public String toString() {
         return (answers.sent() + cut.size()) + " requests, " + lost() + " lost"

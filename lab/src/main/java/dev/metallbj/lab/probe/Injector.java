@@ -6,7 +6,7 @@ import org.pcap4j.core.NotOpenException;
 import org.pcap4j.core.PcapHandle;
 import org.pcap4j.core.PcapNativeException;
 
-/** Sends frames as they are, whatever they say, out of one interface. Any thread. */
+/** Sends raw frames on one interface, without validating them. Thread-safe. */
 public final class Injector implements AutoCloseable {
     private final PcapHandle handle;
     private final String what;
@@ -17,15 +17,15 @@ public final class Injector implements AutoCloseable {
     }
 
     /**
-     * Opens one.
+     * Opens an injector.
      *
-     * @throws IllegalStateException if the interface does not allow it
+     * @throws IllegalStateException if the interface cannot be opened
      */
     public static Injector open(Namespace namespace, String interfaceName) {
         String what = interfaceName + " in " + namespace;
         try {
             PcapHandle handle = FrameReader.openHandle(namespace, interfaceName);
-            // It only sends; received frames must not fill its ring.
+            // This handle only sends, so keep received frames out of its ring buffer.
             handle.setFilter("less 1", BpfCompileMode.OPTIMIZE);
             return new Injector(handle, what);
         } catch (PcapNativeException | NotOpenException e) {
@@ -36,8 +36,8 @@ public final class Injector implements AutoCloseable {
     /**
      * Sends a frame.
      *
-     * @param frame from the Ethernet header on, without checksum
-     * @throws IllegalStateException if the interface is down or gone
+     * @param frame from the Ethernet header on, without the checksum
+     * @throws IllegalStateException if the interface is down or was removed
      */
     public void send(byte[] frame) {
         try {

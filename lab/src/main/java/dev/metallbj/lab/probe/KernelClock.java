@@ -4,15 +4,15 @@ import java.sql.Timestamp;
 import java.time.Instant;
 
 /**
- * Translates the kernel's time of a captured frame, which is the time of day, to {@link System#nanoTime}. Exact to some microseconds: both
- * clocks are read one after the other several times, and the closest pair counts, so that a garbage collection between the two does not.
- * One thread.
+ * Converts the kernel's wall-clock timestamps of captured frames to {@link System#nanoTime}, accurate to a few
+ * microseconds. It reads both clocks several times and uses the closest pair, so a garbage collection between two reads
+ * does no harm. Use from one thread.
  */
 final class KernelClock {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long MILLIS_PER_SECOND = 1_000;
     private static final int TRIES = 8;
-    /** The time of day is disciplined by at most 0.5 ms a second. */
+    /** Time synchronization slews the wall clock by at most 0.5 ms per second. */
     private static final long VALID_NANOS = NANOS_PER_SECOND;
 
     private long offset;
@@ -22,7 +22,7 @@ final class KernelClock {
         measure();
     }
 
-    /** @param stamp of a frame that passed within the last seconds */
+    /** @param stamp the timestamp of a frame from the last few seconds */
     long nanoTime(Timestamp stamp) {
         if (System.nanoTime() - measuredAt > VALID_NANOS) {
             measure();
@@ -30,7 +30,7 @@ final class KernelClock {
         return epochNanos(stamp) - offset;
     }
 
-    /** Nanoseconds since 1970: the time that the kernel gave to a frame, as it is. */
+    /** Returns the timestamp in nanoseconds since 1970. */
     static long epochNanos(Timestamp stamp) {
         return Math.floorDiv(stamp.getTime(), MILLIS_PER_SECOND) * NANOS_PER_SECOND + stamp.getNanos();
     }

@@ -3,19 +3,19 @@ package dev.metallbj.lab.probe;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Beats at an even pace that does not drift: each beat is due a whole number of intervals after the first. Beats that a stalled thread has
- * missed are left out, because a burst afterwards would say nothing about the time in between. One thread.
+ * Ticks at a fixed rate without drift. Ticks that a stalled thread has missed are skipped, because a burst of probes
+ * afterwards would not measure the time in between. Use from one thread.
  */
 final class Metronome {
     private final long interval;
     private long due = System.nanoTime();
 
-    /** @param interval nanoseconds, above 0 */
+    /** @param interval in nanoseconds; must be positive */
     Metronome(long interval) {
         this.interval = interval;
     }
 
-    /** Waits for the next beat, which may have been due already; returns early if the thread is interrupted. */
+    /** Waits for the next tick, which may already be due. Returns early if the thread is interrupted. */
     void await() {
         long now = System.nanoTime();
         while (now - due < 0 && !Thread.currentThread().isInterrupted()) {
@@ -25,7 +25,7 @@ final class Metronome {
         due = next(due, now, interval);
     }
 
-    /** The first beat after {@code now}, at least one after {@code due}. */
+    /** Returns the first tick after {@code now} that is at least one interval after {@code due}. */
     static long next(long due, long now, long interval) {
         long missed = Math.max(0, (now - due) / interval);
         return due + (missed + 1) * interval;

@@ -8,17 +8,17 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A neighbour solicitation or advertisement with the headers it travels in, as a value (RFC 4861 sections 4.3 and 4.4). Written a second time on
- * purpose: what the speakers send is read, and what they are sent is made, by code that is not theirs.
+ * A neighbor solicitation or advertisement with its Ethernet and IPv6 headers (RFC 4861 sections 4.3 and 4.4). This
+ * codec is deliberately independent of the speaker's, so that tests do not check that code against itself.
  *
- * @param destination of the Ethernet frame
- * @param source of the Ethernet frame
- * @param sourceIp IPv6; {@code ::} in duplicate address detection
- * @param destinationIp IPv6
+ * @param destination the destination MAC
+ * @param source the source MAC
+ * @param sourceIp the source IP; {@code ::} in duplicate address detection
+ * @param destinationIp the destination IP
  * @param type {@link #SOLICITATION} or {@link #ADVERTISEMENT}
- * @param flags of an advertisement: {@link #ROUTER}, {@link #SOLICITED}, {@link #OVERRIDE} together; 0 in a solicitation
- * @param target the address that is asked for or told of
- * @param linkLayerAddress the source's (solicitation) or the target's (advertisement), as an option; empty if there is none
+ * @param flags a combination of {@link #ROUTER}, {@link #SOLICITED} and {@link #OVERRIDE}; 0 in a solicitation
+ * @param target the IP that is solicited or advertised
+ * @param linkLayerAddress the source (solicitation) or target (advertisement) link-layer address option, if present
  */
 public record Ndp(
         MacAddress destination,
@@ -29,25 +29,25 @@ public record Ndp(
         int flags,
         IpAddress target,
         Optional<MacAddress> linkLayerAddress) {
-    /** ICMPv6 type of a question. */
+    /** The ICMPv6 type of a neighbor solicitation. */
     public static final int SOLICITATION = 135;
 
-    /** ICMPv6 type of an answer, or of an announcement. */
+    /** The ICMPv6 type of a neighbor advertisement. */
     public static final int ADVERTISEMENT = 136;
 
-    /** Flag: its sender is a router. */
+    /** The flag that marks the sender as a router. */
     public static final int ROUTER = 0x80;
 
-    /** Flag: answers a question. */
+    /** The flag that marks a reply to a solicitation. */
     public static final int SOLICITED = 0x40;
 
-    /** Flag: replaces what is in neighbour caches. */
+    /** The flag that makes receivers replace their neighbor cache entry. */
     public static final int OVERRIDE = 0x20;
 
-    /** ff02::1. */
+    /** The all-nodes multicast address. */
     public static final IpAddress ALL_NODES = IpAddress.parse("ff02::1");
 
-    /** Duplicate address detection's source. */
+    /** The source address in duplicate address detection. */
     public static final IpAddress UNSPECIFIED = IpAddress.parse("::");
 
     private static final int IPV6 = EthernetFrame.HEADER_LENGTH;
@@ -57,29 +57,29 @@ public record Ndp(
     private static final int SOURCE_OPTION = 1;
     private static final int TARGET_OPTION = 2;
 
-    /** ff02::1:ffXX:XXXX with the last 24 bits of an address (RFC 4291 section 2.7.1). */
+    /** Returns the solicited-node multicast address, ff02::1:ffXX:XXXX (RFC 4291 section 2.7.1). */
     public static IpAddress solicitedNode(IpAddress target) {
         return new IpAddress(0xff02_0000_0000_0000L, 0x1_ff00_0000L | target.low() & 0xff_ffffL);
     }
 
-    /** The MAC of an IPv6 multicast group (RFC 2464 section 7). */
+    /** Returns the MAC of an IPv6 multicast group (RFC 2464 section 7). */
     public static MacAddress multicastMac(IpAddress group) {
         return new MacAddress(0x3333_0000_0000L | group.low() & 0xffff_ffffL);
     }
 
-    /** A question by multicast, as a host asks that does not know the answer. */
+    /** Builds a multicast solicitation, as sent by a host without a cache entry. */
     public static Ndp question(MacAddress asker, IpAddress askerIp, IpAddress target) {
         IpAddress group = solicitedNode(target);
         return new Ndp(multicastMac(group), asker, askerIp, group, SOLICITATION, 0, target, Optional.of(asker));
     }
 
-    /** The question of a host that wants to have the address itself (RFC 4862 section 5.4.2). */
+    /** Builds a solicitation for duplicate address detection (RFC 4862 section 5.4.2). */
     public static Ndp duplicateDetection(MacAddress asker, IpAddress target) {
         IpAddress group = solicitedNode(target);
         return new Ndp(multicastMac(group), asker, UNSPECIFIED, group, SOLICITATION, 0, target, Optional.empty());
     }
 
-    /** To everybody, unasked (RFC 4861 section 7.2.6). */
+    /** Builds an unsolicited advertisement to all nodes (RFC 4861 section 7.2.6). */
     public static Ndp announcement(MacAddress owner, IpAddress target, boolean override) {
         return new Ndp(
                 multicastMac(ALL_NODES),
@@ -92,12 +92,12 @@ public record Ndp(
                 Optional.of(owner));
     }
 
-    /** An answer to one host. */
+    /** Builds a solicited advertisement to one host. */
     public static Ndp answer(MacAddress owner, IpAddress target, MacAddress asker, IpAddress askerIp) {
         return new Ndp(asker, owner, target, askerIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
     }
 
-    /** Reads a frame; empty if it is anything else, malformed, or its checksum is wrong. */
+    /** Decodes a frame. Returns empty if it is not NDP, is malformed or has a wrong checksum. */
     public static Optional<Ndp> of(byte[] frame) {
         if (frame.length < OPTION
                 || frame[IPV6 - 2] != (byte) 0x86
@@ -131,12 +131,12 @@ public record Ndp(
         return Optional.empty();
     }
 
-    /** Whether an advertisement answers a question. */
+    /** Returns whether this is an advertisement with the Solicited flag. */
     public boolean solicited() {
         return (flags & SOLICITED) != 0;
     }
 
-    /** A new frame, with hop limit 255 and the right checksum. */
+    /** Encodes the frame, with hop limit 255 and a valid checksum. */
     public byte[] encode() {
         int length = OPTION - ICMP + (linkLayerAddress.isPresent() ? 8 : 0);
         byte[] frame = new byte[ICMP + length];
@@ -168,7 +168,7 @@ public record Ndp(
         ByteBuffer.wrap(frame).putLong(offset, address.high()).putLong(offset + 8, address.low());
     }
 
-    /** RFC 4443 section 2.3: over the addresses, the length, the next header and the message; 0 if the one in the message is right. */
+    /** Computes the checksum of RFC 4443 section 2.3. The result is 0 if the message already has a valid checksum. */
     private static int checksum(byte[] frame, int length) {
         byte[] all = Arrays.copyOfRange(frame, IPV6 + 8, ICMP + length + length % 2);
         long sum = length + (long) NEXT_HEADER_ICMPV6;

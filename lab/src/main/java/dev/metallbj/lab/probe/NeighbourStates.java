@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a client's kernel thinks of its neighbours, from change to change: {@code REACHABLE}, {@code STALE}, {@code PROBE}, {@code FAILED} (RFC 4861 section
- * 7.3.2; Linux has the same for ARP). Told by the kernel, from {@link #watch} until it is closed; any thread may ask.
+ * Records the state changes in a client's neighbor cache, such as {@code REACHABLE}, {@code STALE}, {@code PROBE} and
+ * {@code FAILED}, until it is closed. Linux uses the states of RFC 4861 section 7.3.2 for ARP too. Thread-safe.
  */
 public final class NeighbourStates implements AutoCloseable {
     private final List<Change> changes = new ArrayList<>();
@@ -23,7 +23,7 @@ public final class NeighbourStates implements AutoCloseable {
         this.monitor = processes.start(command);
     }
 
-    /** Begins to watch. */
+    /** Starts to record. */
     public static NeighbourStates watch(Processes processes, Client client) {
         return new NeighbourStates(processes, client);
     }
@@ -33,9 +33,9 @@ public final class NeighbourStates implements AutoCloseable {
     }
 
     /**
-     * Those that an address has come to.
+     * Returns the states that an IP's entry has entered.
      *
-     * @param since by {@link System#nanoTime}
+     * @param since a {@link System#nanoTime}
      */
     public synchronized List<String> of(String ip, long since) {
         return changes.stream()

@@ -3,17 +3,17 @@ package dev.metallbj.lab.probe;
 import java.time.Duration;
 
 /**
- * A time during which probes were sent and not answered.
+ * A period in which probes got no reply. Times are from {@link System#nanoTime}.
  *
- * @param lastAnswered when the last probe before it was sent that was answered, by {@link System#nanoTime}; the first probe of all if none was
- * @param firstAnswered when the first probe after it was sent that was answered; the last probe of all if none was
- * @param lost probes in between, at least 1
- * @param largestGap the longest time in between without a probe being sent: if this is most of the outage, the client stood still, and the
- *     outage says nothing about the service
- * @param over whether a probe was answered afterwards
+ * @param lastAnswered the send time of the last successful probe before it, or of the very first probe
+ * @param firstAnswered the send time of the first successful probe after it, or of the very last probe
+ * @param lost the number of lost probes, at least 1
+ * @param largestGap the longest time in which no probe was sent; if this is most of the outage, the client stalled and
+ *     the measurement is meaningless
+ * @param over whether a later probe succeeded
  */
 public record Outage(long lastAnswered, long firstAnswered, int lost, Duration largestGap, boolean over) {
-    /** From the last answered probe before to the first after. */
+    /** Returns the time between the successful probes before and after the outage. */
     public Duration duration() {
         return Duration.ofNanos(firstAnswered - lastAnswered);
     }

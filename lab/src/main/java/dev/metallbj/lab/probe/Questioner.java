@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks for addresses as fast as one program can, by ARP or by neighbour solicitation, from a packet socket: how long an answer takes as a program
- * sees it, its own two system calls and being woken included, and how many come in a second. One thread.
+ * Sends ARP requests or neighbor solicitations from a packet socket, as fast as one thread can. It measures throughput,
+ * and latency as a process sees it, including two system calls and the wakeup. Use from one thread.
  */
 public final class Questioner implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMillis(100);
-    /** Where an advertisement has its ICMPv6 type, and its target. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(100);
+    /** The offsets of the ICMPv6 type and of the target in an advertisement. */
     private static final int ICMP = EthernetFrame.HEADER_LENGTH + 40;
 
     private final Client client;
@@ -32,12 +32,12 @@ public final class Questioner implements AutoCloseable {
         this.arp = arp;
     }
 
-    /** For IPv4 addresses. */
+    /** Opens an instance for IPv4 addresses. */
     public static Questioner arp(Client client) {
         return open(client, EthernetFrame.TYPE_ARP, true);
     }
 
-    /** For IPv6 addresses. */
+    /** Opens an instance for IPv6 addresses. */
     public static Questioner ndp(Client client) {
         return open(client, 0x86dd, false);
     }
@@ -47,14 +47,14 @@ public final class Questioner implements AutoCloseable {
         try {
             return new Questioner(
                     client,
-                    client.host().namespace().call(() -> PacketSocket.open(interfaceName, etherType, PATIENCE)),
+                    client.host().namespace().call(() -> PacketSocket.open(interfaceName, etherType, REPLY_TIMEOUT)),
                     arp);
         } catch (IOException e) {
             throw new UncheckedIOException("no packet socket on " + client, e);
         }
     }
 
-    /** A question for an address, to be sent often. */
+    /** Builds a request for an IP, which can be sent many times. */
     public byte[] question(IpAddress ip) {
         return arp
                 ? client.arpRequest(ip)
@@ -66,15 +66,15 @@ public final class Questioner implements AutoCloseable {
     }
 
     /**
-     * Asks once.
+     * Sends one request.
      *
-     * @return from before the question was given to the kernel until its answer was here; empty if none came within 100 ms
+     * @return the time from sending until the reply was read; empty if none arrived within 100 ms
      */
     public Optional<Duration> ask(byte[] question, IpAddress ip) {
         try {
             long begin = System.nanoTime();
             socket.send(question);
-            while (System.nanoTime() - begin < PATIENCE.toNanos()) {
+            while (System.nanoTime() - begin < REPLY_TIMEOUT.toNanos()) {
                 if (socket.receive(buffer) > 0 && isAnswer() && answered().equals(ip)) {
                     return Optional.of(Duration.ofNanos(System.nanoTime() - begin));
                 }
@@ -86,10 +86,10 @@ public final class Questioner implements AutoCloseable {
     }
 
     /**
-     * Asks with several questions under way at any time, for one address after the other.
+     * Requests the IPs in rotation, with several requests in flight.
      *
-     * @param underWay questions that are not answered yet
-     * @return answers a second
+     * @param underWay the number of requests in flight
+     * @return replies per second
      */
     public double answersPerSecond(List<IpAddress> addresses, int underWay, Duration time) {
         List<byte[]> questions = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class Questioner implements AutoCloseable {
                     waiting++;
                 }
                 if (socket.receive(buffer) == 0) {
-                    waiting = 0; // Those were lost.
+                    waiting = 0; // The requests in flight were lost.
                 } else if (isAnswer()) {
                     answers++;
                     waiting = Math.max(0, waiting - 1);

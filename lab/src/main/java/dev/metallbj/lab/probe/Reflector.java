@@ -4,8 +4,8 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends back to the segment every broadcast or multicast frame of one host that reaches a client: a loop in the cabling, but one that does not
- * feed on itself. A thread of its own until it is closed.
+ * Sends one host's broadcast and multicast frames back to the segment, once each. This simulates a cabling loop without
+ * causing a storm. Runs its own thread until it is closed.
  */
 public final class Reflector implements AutoCloseable {
     private final FrameReader reader;
@@ -16,10 +16,10 @@ public final class Reflector implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a reflector.
      *
-     * @param of whose frames
-     * @param filter which of them, as for tcpdump, for example {@code arp}
+     * @param of the source MAC of the frames to reflect
+     * @param filter a pcap-filter(7) expression that selects frames, such as {@code arp}
      */
     public static Reflector start(Client client, MacAddress of, String filter) {
         String received = "ether src " + of + " and ether multicast and (" + filter + ")";
@@ -32,7 +32,7 @@ public final class Reflector implements AutoCloseable {
         return reflector;
     }
 
-    /** How many frames so far. */
+    /** Returns the number of frames reflected so far. */
     public int reflected() {
         return reflected.get();
     }

@@ -1,16 +1,16 @@
 package dev.metallbj.lab.probe;
 
 /**
- * Probes in a row that were answered by the same.
+ * A series of consecutive probes to which the same node replied.
  *
- * @param owner who answered
- * @param from when the first of them was sent, by {@link System#nanoTime}
- * @param until when the last of them was sent
- * @param answers how many
- * @param <T> how the one who answers is known
+ * @param owner the node that replied
+ * @param from the {@link System#nanoTime} at which the first probe was sent
+ * @param until the time at which the last probe was sent
+ * @param answers the number of replies
+ * @param <T> the type that identifies the node
  */
 public record Tenure<T>(T owner, long from, long until, int answers) {
-    /** With one answer more. */
+    /** Returns a copy with one more reply. */
     Tenure<T> extendedTo(long sentAt) {
         return new Tenure<>(owner, from, sentAt, answers + 1);
     }

@@ -15,15 +15,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user of a Service who never rests: sends numbered datagrams at an even pace, by the client's own neighbour table, and notes which node
- * answered each. Replies are read off the client's interface with the kernel's time, so that how late this JVM gets to run makes no reply
- * late. One thread sends, one reads, until it is closed; any thread may ask.
+ * Sends numbered datagrams to a Service at a fixed interval, using the client's neighbor cache, and records which node
+ * replied to each. Replies are captured with kernel timestamps, so this JVM's scheduling does not make them late. One
+ * thread sends and one reads until the probe is closed. Thread-safe.
  */
 public final class UdpProbe implements AutoCloseable {
-    /** A reply that takes longer than this counts as none. */
+    /** A reply that takes longer counts as lost. */
     public static final Duration REPLY_LIMIT = Duration.ofSeconds(1);
 
-    /** As the figures of the project are defined. */
+    /** The interval that the published benchmarks use. */
     public static final Duration INTERVAL = Duration.ofMillis(5);
 
     private static final int ETHERNET = 14;
@@ -59,16 +59,16 @@ public final class UdpProbe implements AutoCloseable {
         this.sender = Thread.ofPlatform().daemon().name("udp-probe").unstarted(this::send);
     }
 
-    /** Starts one with a probe every 5 ms. */
+    /** Starts a probe that sends a datagram every 5 ms. */
     public static UdpProbe start(Client client, String ip, int port) {
         return start(client, ip, port, INTERVAL);
     }
 
     /**
-     * Starts one.
+     * Starts a probe.
      *
      * @param ip IPv4 or IPv6
-     * @param port UDP; behind it are servers that answer with the node's name, a blank and what they got
+     * @param port the UDP port of servers that reply with the node's name, a space and the request
      */
     public static UdpProbe start(Client client, String ip, int port, Duration interval) {
         Host host = client.host();
@@ -88,7 +88,7 @@ public final class UdpProbe implements AutoCloseable {
 
     private static DatagramChannel open(InetSocketAddress target) throws IOException {
         DatagramChannel channel = DatagramChannel.open();
-        // A full queue of an unresolved neighbour must not stop the sender.
+        // The sender must not block when the queue of an unresolved neighbor is full.
         channel.configureBlocking(false);
         channel.connect(target);
         return channel;
@@ -111,12 +111,12 @@ public final class UdpProbe implements AutoCloseable {
             try {
                 channel.write(buffer);
             } catch (IOException e) {
-                // Unreachable, or the neighbour is not known: a probe without reply.
+                // The IP is unreachable or unresolved, so the probe counts as lost.
             }
         }
     }
 
-    /** A frame that passed the filter: the text is {@code NODE NUMBER}. */
+    /** Records a captured reply, whose payload is {@code NODE NUMBER}. */
     private void note(byte[] frame, long at) {
         int header = frame[ETHERNET - 2] == 0x08 ? (frame[ETHERNET] & 0xf) * 4 : IPV6;
         int udp = ETHERNET + header;
@@ -126,7 +126,7 @@ public final class UdpProbe implements AutoCloseable {
         try {
             note(text.substring(0, Math.max(0, blank)), Long.parseLong(text.substring(blank + 1)), at);
         } catch (NumberFormatException e) {
-            // Not a reply to one of ours.
+            // Not a reply to this probe.
         }
     }
 
@@ -142,7 +142,7 @@ public final class UdpProbe implements AutoCloseable {
         }
     }
 
-    /** All so far, but for the last ones that may still be answered. */
+    /** Returns the results so far, except for the latest probes, which may still get a reply. */
     public synchronized UdpReport report() {
         int end = probes.size();
         long now = System.nanoTime();
@@ -154,7 +154,9 @@ public final class UdpProbe implements AutoCloseable {
         return new UdpReport(probes.subList(0, end).stream().map(Sent::toProbe).toList());
     }
 
-    /** Waits until every probe sent so far is answered or lost; then all so far. Takes up to {@link #REPLY_LIMIT}. */
+    /**
+     * Waits up to {@link #REPLY_LIMIT} until every probe sent so far has a reply or is lost, then returns the results.
+     */
     public UdpReport settledReport() {
         long now = System.nanoTime();
         Notified.await(this, REPLY_LIMIT, () -> lastReplyTo >= 0 && probes.get((int) lastReplyTo).at - now >= 0);
@@ -162,18 +164,18 @@ public final class UdpProbe implements AutoCloseable {
     }
 
     /**
-     * Waits for replies.
+     * Waits for consecutive replies from a node.
      *
-     * @param node that they must come from
-     * @param since that the probes must have been sent after, by {@link System#nanoTime}
-     * @param inARow how many, one after the other
+     * @param node the node's name
+     * @param since only probes sent after this {@link System#nanoTime} count
+     * @param inARow the number of consecutive replies
      * @return false if that takes longer than {@code limit}
      */
     public boolean awaitAnswers(String node, long since, int inARow, Duration limit) {
         return Notified.await(this, limit, () -> answersInARow(node, since) >= inARow);
     }
 
-    /** Up to the last probe that was answered. Called with this object's monitor held. */
+    /** Counts back from the last probe with a reply. The caller holds this object's monitor. */
     private int answersInARow(String node, long since) {
         int count = 0;
         for (long i = lastReplyTo; i >= 0; i--) {
@@ -186,7 +188,7 @@ public final class UdpProbe implements AutoCloseable {
         return count;
     }
 
-    /** Ends it; reports can still be asked for. May be repeated. */
+    /** Stops the probe. Reports remain available. Idempotent. */
     @Override
     public void close() {
         closed = true;
@@ -197,7 +199,7 @@ public final class UdpProbe implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            // It is closed all the same.
+            // The channel is closed anyway.
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a row of UDP probes shows. Immutable; times by {@link System#nanoTime}.
+ * The results of a series of UDP probes. Immutable. Times are from {@link System#nanoTime}.
  *
  * @param probes in the order in which they were sent
  */
@@ -14,8 +14,8 @@ public record UdpReport(List<Probe> probes) {
     /**
      * One datagram.
      *
-     * @param sentAt just before it was given to the kernel
-     * @param answeredBy name of the node; empty if no reply came in time
+     * @param sentAt the time just before it was passed to the kernel
+     * @param answeredBy the name of the node that replied; empty if no reply arrived in time
      */
     public record Probe(long sentAt, Optional<String> answeredBy) {}
 
@@ -23,7 +23,7 @@ public record UdpReport(List<Probe> probes) {
         probes = List.copyOf(probes);
     }
 
-    /** The probes that were sent from {@code from} on and before {@code until}. */
+    /** Returns the probes that were sent from {@code from} (inclusive) to {@code until} (exclusive). */
     public UdpReport between(long from, long until) {
         return new UdpReport(probes.stream()
                 .filter(probe -> probe.sentAt - from >= 0 && probe.sentAt - until < 0)
@@ -34,17 +34,17 @@ public record UdpReport(List<Probe> probes) {
         return probes.size();
     }
 
-    /** How many were not answered. */
+    /** Returns the number of probes without a reply. */
     public int lost() {
         return (int) probes.stream().filter(probe -> probe.answeredBy.isEmpty()).count();
     }
 
-    /** The longest time between two probes: how long this client itself stood still. */
+    /** Returns the longest time between two probes, which shows how long the client itself stalled. */
     public Duration largestGap() {
         return largestGap(0, probes.size() - 1);
     }
 
-    /** Every time without an answer, in order. */
+    /** Returns all outages, in order. */
     public List<Outage> outages() {
         List<Outage> outages = new ArrayList<>();
         int i = 0;
@@ -63,8 +63,10 @@ public record UdpReport(List<Probe> probes) {
         return outages;
     }
 
-    /** @param begin the first that was lost
-     *  @param end after the last that was lost */
+    /**
+     * @param begin the index of the first lost probe
+     * @param end the index after the last lost probe
+     */
     private Outage outage(int begin, int end) {
         int last = Math.max(0, begin - 1);
         int first = Math.min(end, probes.size() - 1);
@@ -84,12 +86,12 @@ public record UdpReport(List<Probe> probes) {
         return Duration.ofNanos(largest);
     }
 
-    /** The longest outage; empty if every probe was answered. */
+    /** Returns the longest outage, or empty if no probe was lost. */
     public Optional<Outage> longestOutage() {
         return outages().stream().max((a, b) -> a.duration().compareTo(b.duration()));
     }
 
-    /** Who answered when: each change of the one who answers begins a new entry. Lost probes end none. */
+    /** Returns the periods in which one node replied. Lost probes do not end a period. */
     public List<Tenure<String>> owners() {
         List<Tenure<String>> owners = new ArrayList<>();
         for (Probe probe : probes) {
@@ -104,7 +106,7 @@ public record UdpReport(List<Probe> probes) {
         return owners;
     }
 
-    /** For messages: numbers, not the probes. */
+    /** Returns a summary for failure messages. */
     @Override
     public String toString() {
         return sent() + " probes, " + lost() + " lost, own largest gap "

@@ -11,9 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * A capture: keeps every frame that passes a filter, from the moment it is opened until it is closed. One thread reads; any may ask.
- */
+/** A packet capture that keeps every matching frame until it is closed. Has its own reader thread. Thread-safe. */
 public final class Wire implements AutoCloseable {
     private final FrameReader reader;
     private final KernelClock clock = new KernelClock();
@@ -27,9 +25,9 @@ public final class Wire implements AutoCloseable {
     }
 
     /**
-     * Captures everything that is forwarded on the segment, once per frame.
+     * Captures each frame that the segment forwards, once.
      *
-     * @param filter as for tcpdump (pcap-filter(7)), for example {@code arp}
+     * @param filter a pcap-filter(7) expression, such as {@code arp}
      */
     public static Wire onBridge(Segment segment, String filter) {
         return open(segment.namespace(), Segment.BRIDGE, filter);
@@ -47,7 +45,7 @@ public final class Wire implements AutoCloseable {
         return wire;
     }
 
-    /** The kernel's time of a frame: on a busy machine this thread may be woken milliseconds later. */
+    /** Uses the kernel's timestamp, because on a busy machine this thread may wake up milliseconds later. */
     private long arrival(Timestamp stamp) {
         return Math.min(System.nanoTime(), clock.nanoTime(stamp));
     }
@@ -62,32 +60,33 @@ public final class Wire implements AutoCloseable {
         notifyAll();
     }
 
-    /** What was captured so far, in order. */
+    /** Returns the frames captured so far, in order. */
     public synchronized List<Frame> frames() {
         return List.copyOf(frames);
     }
 
-    /** What was captured so far and is wanted, in order. */
+    /** Returns the matching frames captured so far, in order. */
     public List<Frame> frames(Predicate<Frame> wanted) {
         return frames().stream().filter(wanted).toList();
     }
 
-    /** Forgets what was captured so far. */
+    /** Discards the frames captured so far. */
     public synchronized void clear() {
         frames.clear();
     }
 
     /**
-     * The first frame that is wanted, among those captured already and those to come.
+     * Returns the first matching frame, and waits for it if necessary.
      *
-     * @param limit from now
-     * @return empty if none came in time, the interface went away, or the caller was interrupted (which stays set)
+     * @param limit how long to wait
+     * @return empty if the time ran out, the interface was removed or the caller was interrupted; the interrupt flag
+     *     stays set
      */
     public synchronized Optional<Frame> await(Predicate<Frame> wanted, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         int next = 0;
         while (true) {
-            next = Math.min(next, frames.size()); // clear() may have come between
+            next = Math.min(next, frames.size()); // clear() may have run in between
             for (; next < frames.size(); next++) {
                 if (wanted.test(frames.get(next))) {
                     return Optional.of(frames.get(next));
@@ -106,7 +105,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    /** Ends the capture; what was captured can still be asked for. */
+    /** Stops the capture. The captured frames remain available. */
     @Override
     public void close() {
         reader.close();

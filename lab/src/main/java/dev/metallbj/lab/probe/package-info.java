@@ -1,9 +1,9 @@
 /**
- * What a user of a Service sees, and what is on the wire: a client host that asks by ARP, ping, HTTP and UDP, and captures; probes at an even
- * pace, and reports of what they show, which are plain arithmetic on what was noted.
+ * Observes Services from a client: ARP, NDP, ping, HTTP and UDP requests, packet captures, periodic probes, and reports
+ * that are computed from their results.
  *
- * <p>Owns pcap handles and their threads, one each, and one more for each probe; results may be read from any thread. Not pure. Knows
- * nothing of Kubernetes. Source: RFC 826.
+ * <p>This package owns pcap handles, with one reader thread each and one sender thread per probe. Results can be read
+ * from any thread. It is not pure and does not depend on Kubernetes. References: RFC 826, RFC 4861.
  */
 @NullMarked
 package dev.metallbj.lab.probe;
