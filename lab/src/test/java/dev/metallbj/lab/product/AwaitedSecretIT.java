@@ -11,14 +11,14 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A new installation: the speakers start before the controller has made the Secret of gossip, and it is not mounted. */
+/** Simulates a new installation, where the speakers start before the controller has created the gossip Secret. */
 @NeedsLab
 class AwaitedSecretIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET = "metallb-memberlist";
 
     @Test
-    void aSpeakerTakesTheSecretFromTheApiOnceItIsThere() {
+    void aSpeakerReadsTheSecretFromTheApiOnceItExists() {
         try (Lab lab = Lab.withSharedApiServer().nodes(1).start()) {
             Program speaker = lab.startSpeaker(
                     lab.nodes().getFirst(), "--ml-secret-key-path=/nonexistent", "--ml-secret-name=" + SECRET);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Garbage on the ARP port of a real interface: a counter moves, nothing is answered, and good questions are answered as before. */
+/** Sends malformed ARP frames to a speaker. It must count them, not reply, and keep replying to valid requests. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadFramesIT {
@@ -29,7 +29,7 @@ class BadFramesIT {
     private static final int HARDWARE_LENGTH = 18;
     private static final int OPERATION = 20;
     private static final int SENDER_IP = 28;
-    // Who asks with bad frames; nobody's address.
+    // The sender IP of malformed frames. No host has it.
     private static final IpAddress BAD = IpAddress.parse("198.51.100.250");
 
     @AutoClose
@@ -37,7 +37,7 @@ class BadFramesIT {
 
     private Node node;
     private String ip;
-    private int nextGood = 200; // who asks the good questions, one after the other
+    private int nextGood = 200; // numbers the sender IPs of valid requests
 
     @BeforeAll
     void start() {
@@ -47,36 +47,36 @@ class BadFramesIT {
     }
 
     @Test
-    void wrongHardwareType() {
+    void aWrongHardwareTypeIsDropped() {
         byte[] frame = request();
         frame[HARDWARE_TYPE + 1] = 6; // IEEE 802 networks
         assertDroppedAs("wrong_hardware_type", frame);
     }
 
     @Test
-    void wrongAddressLength() {
+    void aWrongAddressLengthIsDropped() {
         byte[] frame = request();
         frame[HARDWARE_LENGTH] = 8;
         assertDroppedAs("wrong_address_length", frame);
     }
 
     @Test
-    void aReplyIsNoQuestion() {
+    void aReplyIsNotTreatedAsARequest() {
         byte[] frame = request();
         frame[OPERATION + 1] = 2;
         assertDroppedAs("not_a_request", frame);
     }
 
     @Test
-    void aQuestionToAnotherStation() {
+    void aRequestToAnotherHostIsIgnored() {
         byte[] frame = request();
         Arrays.fill(frame, 0, 6, (byte) 0x02);
-        // Whoever is not promiscuous never sees it: no counter, only silence.
+        // An interface that is not promiscuous never receives this frame, so no counter changes.
         assertUnanswered(frame);
     }
 
     @Test
-    void aFrameOfOurOwnBroughtBackByALoop() {
+    void aFrameReflectedByALoopIsIgnored() {
         byte[] frame = request();
         Product.mac(node, "eth0").writeTo(frame, 6);
         assertDroppedAs("own_frame", frame);
@@ -87,9 +87,9 @@ class BadFramesIT {
         assertDroppedAs("vlan_tagged", tagged(request(), 0, 5));
     }
 
-    /** As Cisco UCS sends everything. */
+    /** Cisco UCS sends all frames this way. */
     @Test
-    void aPriorityWithoutAVlanIsNoTag() {
+    void priorityTaggedFramesCountAsUntagged() {
         IpAddress asker = IpAddress.parse("198.51.100." + nextGood++);
         try (Wire wire = product.lab().client().capture("arp[6:2] = 2")) {
             product.lab().client().inject(tagged(requestFrom(asker), 5, 0));
@@ -108,12 +108,12 @@ class BadFramesIT {
     }
 
     @Test
-    void aTruncatedFrame() {
+    void aTruncatedFrameIsDropped() {
         assertUnanswered(Arrays.copyOf(request(), 41));
     }
 
     @Test
-    void tenThousandFramesOfNoise() {
+    void theSpeakerStillRepliesAfterTenThousandRandomFrames() {
         Random random = new Random(826);
         for (int i = 0; i < 10_000; i++) {
             byte[] frame = request();
@@ -122,7 +122,7 @@ class BadFramesIT {
             }
             product.lab().client().inject(frame);
         }
-        awaitAllRead(); // some of the noise still was a good question
+        awaitAllRead(); // some random frames may have been valid requests
         byte[] garbage = request();
         garbage[HARDWARE_TYPE + 1] = 6;
         assertUnanswered(garbage);
@@ -130,7 +130,7 @@ class BadFramesIT {
         assertTrue(product.speaker(node).isReady());
     }
 
-    /** A good question, but for what a test makes of it, in the name of nobody else who asks. */
+    /** Returns a valid request for a test to corrupt. No other request has its sender IP. */
     private byte[] request() {
         return requestFrom(BAD);
     }
@@ -157,7 +157,9 @@ class BadFramesIT {
                 .orElse(0);
     }
 
-    /** The speaker reads in order, so once the good question that follows is answered, the bad one has been read and has drawn nothing. */
+    /**
+     * The speaker reads frames in order. Once a later valid request has its reply, the malformed one has been handled.
+     */
     private void assertUnanswered(byte[] frame) {
         IpAddress good = IpAddress.parse("198.51.100." + nextGood++);
         try (Wire wire = product.lab().client().capture("arp[6:2] = 2")) {
@@ -170,7 +172,10 @@ class BadFramesIT {
         }
     }
 
-    /** The speaker reads in order: a question that comes last is answered last. It may be shed while much is waiting, so it is asked again. */
+    /**
+     * The speaker reads frames in order, so a new request is handled last. It is repeated, because a backlog may drop
+     * it.
+     */
     private void awaitAllRead() {
         IpAddress good = IpAddress.parse("198.51.100." + nextGood++);
         try (Wire wire = product.lab().client().capture("arp[6:2] = 2")) {

@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * A neighbour on the segment who scans ports, keeps connections and stops half-way, again and again, while both programs have 100m CPU: the kubelet gets every
- * answer in time, and pools are checked.
+ * Checks that liveness probes and admission reviews succeed in time, with a 100m CPU limit, while another host keeps
+ * scanning the components' ports and holding idle or half-finished connections.
  */
 @NeedsLab
 @Alone
@@ -80,7 +80,7 @@ class CrowdedPortsIT {
                                 AddressPlan.CONTROL_PLANE.v4(),
                                 node.host().addresses().v4());
                         apply(lab, "pool-" + round, "192.0.2." + round);
-                        assertOverlapIsRefused(lab);
+                        assertOverlapIsRejected(lab);
                     }
                 }
             }
@@ -107,13 +107,13 @@ class CrowdedPortsIT {
         crowd.openEncrypted(100, controller, WEBHOOK_PORT);
     }
 
-    /** The webhook's failurePolicy is Fail: without its answer there is no pool. */
+    /** The webhook's failurePolicy is Fail, so creating a pool needs its response. */
     private static void apply(Lab lab, String name, String address) {
         lab.apiServer().manifests().applyText(POOL, lab.namespace(), Map.of("NAME", name, "ADDRESS", address));
     }
 
-    /** Only the webhook knows that another pool has the address. */
-    private static void assertOverlapIsRefused(Lab lab) {
+    /** Only the webhook can detect that another pool contains the address. */
+    private static void assertOverlapIsRejected(Lab lab) {
         KubernetesClientException refused =
                 assertThrows(KubernetesClientException.class, () -> apply(lab, "wrong", "192.0.2.200"));
         String message = String.valueOf(refused.getMessage());

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Other machines on the segment, and odd ones: who claims an address that is announced (behaviour 7.4), has it already, sends our own frames
- * back, or forwards multicast to listeners only. One node, a Service of both families.
+ * Checks a speaker against unusual devices on the segment: hosts that claim or already use an announced IP (behaviour
+ * 7.4), a loop that reflects frames, and a switch with multicast snooping. Uses one node and a dual-stack Service.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -42,8 +42,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ForeignHostIT {
     private static final String V4 = "192.0.2.7";
     private static final String V6 = "2001:db8:100::7";
-    /** A conflict is over when nobody has claimed the address for 14 s. */
-    private static final Duration CONFLICT_OVER = Duration.ofSeconds(40);
+    /** A conflict ends 14 s after the last claim. */
+    private static final Duration CONFLICT_END_TIMEOUT = Duration.ofSeconds(40);
 
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
@@ -114,7 +114,7 @@ class ForeignHostIT {
 
     @Test
     @Order(2)
-    void framesOfOurOwnThatComeBackAreNobodysClaim() {
+    void reflectedFramesAreNotAConflict() {
         try (Reflector loop = Reflector.start(stranger, nodeMac(), "arp or icmp6")) {
             restartSpeaker();
             assertTrue(Await.until(PATIENCE, () -> loop.reflected() > 6), "frames have come back: " + loop.reflected());
@@ -126,7 +126,7 @@ class ForeignHostIT {
 
     @Test
     @Order(3)
-    void aQuestionInAJumboFrameIsAnswered() {
+    void aRequestInAJumboFrameGetsAReply() {
         lab.segment().setMtu(9_000);
         byte[] question = Arrays.copyOf(lab.client().arpRequest(IpAddress.parse(V4)), 9_014);
         try (Wire wire = lab.client().capture("arp[6:2] = 2")) {
@@ -142,7 +142,7 @@ class ForeignHostIT {
 
     @Test
     @Order(4)
-    void anInterfaceThatComesIsUsedAndOneThatGoesIsMissedByNobody() {
+    void interfacesCanBeAddedAndRemovedAtRuntime() {
         Segment office = Segment.createFurther(lab.run(), "office");
         Client desk = new Client(office.addClient("desk", 2), lab.run());
         for (int round = 0; round < 2; round++) {
@@ -174,7 +174,7 @@ class ForeignHostIT {
         int number = 0xa0;
         for (String ip : List.of(V4, V6)) {
             for (ClaimForm form : ClaimForm.of(IpAddress.parse(ip))) {
-                // Each from a machine of its own.
+                // Each claim comes from another MAC.
                 MacAddress claimant = MacAddress.parse("02:00:c6:33:65:%02x".formatted(number++));
                 stranger.inject(form.frame(claimant, IpAddress.parse(ip), nodeMac()));
                 assertTrue(
@@ -190,7 +190,7 @@ class ForeignHostIT {
         awaitAnswered(V6);
     }
 
-    /** RFC 5227 section 2.4 (c): defended, but no more than once in 10 s. */
+    /** RFC 5227 section 2.4 (c): an address is defended at most once in 10 s. */
     @Test
     @Order(6)
     void anAddressIsDefendedOnceInTenSeconds() throws InterruptedException {
@@ -205,7 +205,7 @@ class ForeignHostIT {
         awaitAnswered(V4);
     }
 
-    /** A defence is a reply alone; whoever takes over or comes back says it in both forms. */
+    /** A defense is a gratuitous reply only. A takeover sends both a request and a reply. */
     private long defences(Wire wire) {
         long replies = 0;
         for (Frame frame : wire.frames(GratuitousArp.about(V4))) {
@@ -219,7 +219,7 @@ class ForeignHostIT {
 
     @Test
     @Order(7)
-    void anAddressThatAMachineHasAlreadyIsAnnouncedAllTheSameAndSaid() {
+    void anIpThatAnotherHostUsesIsAnnouncedAndReported() {
         stranger.host().namespace().ip("addr", "add", "192.0.2.9/32", "dev", "eth0");
         create("late", "192.0.2.9", "SingleStack");
         product.awaitEvent("default", "late", "AddressConflict: ");
@@ -231,14 +231,15 @@ class ForeignHostIT {
 
     @Test
     @Order(8)
-    void withRefuseItIsAnnouncedOnceTheOtherIsGone() {
+    void withOnConflictRefuseAnIpIsAnnouncedOnceTheOtherHostIsGone() {
         restartSpeaker("--on-conflict=refuse");
         awaitAnswered(V4);
         assertTrue(Await.until(PATIENCE, () -> product.answers("192.0.2.9").equals(List.of(stranger.mac()))));
         assertFalse(product.answers("192.0.2.9").contains(nodeMac()));
         stranger.host().namespace().ip("addr", "del", "192.0.2.9/32", "dev", "eth0");
         assertTrue(
-                Await.until(CONFLICT_OVER, () -> product.answers("192.0.2.9").equals(List.of(nodeMac()))),
+                Await.until(
+                        CONFLICT_END_TIMEOUT, () -> product.answers("192.0.2.9").equals(List.of(nodeMac()))),
                 () -> Product.log(product.speaker(node)));
         assertTrue(product.speaker(node).isHealthy());
     }

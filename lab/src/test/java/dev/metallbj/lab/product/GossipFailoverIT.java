@@ -30,8 +30,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The whole product while nodes and speakers die, leave and come back: {@code lab/manifests/dns-server}, three nodes, used by a client all the
- * time. Each test leaves the cluster as it found it. Limits are many times of what is normal ({@code make bench} measures that).
+ * Checks failover while nodes and speakers die, leave and return. A client uses {@code lab/manifests/dns-server} on
+ * three nodes throughout, and each test restores the cluster. The limits for single events are generous; {@code make
+ * bench} measures the actual times.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -41,10 +42,10 @@ class GossipFailoverIT {
     private static final String OPERATOR = "metallb-system";
     private static final String IP = "192.0.2.53";
     private static final int IN_A_ROW = 20;
-    private static final Duration TAKE_OVER = Duration.ofSeconds(5);
+    private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(5);
 
-    /** Several times our usual failover, and far below the 5 s or more that MetalLB's gossip settings take. */
-    private static final Duration MEDIAN_FAILOVER_LIMIT = Duration.ofMillis(1_500);
+    /** Twice the usual failover time. MetalLB's gossip settings take 5 s or more. */
+    private static final Duration MEDIAN_FAILOVER_LIMIT = Duration.ofMillis(600);
 
     private static final int FAILOVER_SAMPLES = 5;
 
@@ -83,7 +84,7 @@ class GossipFailoverIT {
                         + udp.report().owners() + "; " + Product.log(product.speaker(node)));
     }
 
-    /** Ends what a test has done: the address would stay where it went. */
+    /** Moves the IP back after a test. It would not return automatically. */
     private void bringHome() {
         product.awaitMembers(3);
         product.bringHome(IP, owner);
@@ -97,7 +98,7 @@ class GossipFailoverIT {
     private void assertShortOutage(long fault) {
         UdpReport report = since(fault);
         report.longestOutage()
-                .ifPresent(outage -> assertTrue(outage.duration().compareTo(TAKE_OVER) < 0, report::toString));
+                .ifPresent(outage -> assertTrue(outage.duration().compareTo(FAILOVER_LIMIT) < 0, report::toString));
     }
 
     @Test
@@ -162,13 +163,13 @@ class GossipFailoverIT {
 
     @Test
     @Order(4)
-    void aSpeakerThatIsToldToEndHandsOverFirst() {
+    void aTerminatingSpeakerHandsOverFirst() {
         long begin = System.nanoTime();
         try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
             assertEquals(0, product.speaker(owner).stop());
             awaitAnswers(successor);
             AnswerReport report = arp.report();
-            // Half a second is a machine that stood still; dropping first would take longer than gossip needs.
+            // Half a second allows for a stalled machine. Exiting without a handover would lose more.
             assertTrue(report.unanswered() < 100, report::toString);
         }
         product.startSpeaker(owner).awaitReady(PATIENCE);
@@ -178,7 +179,7 @@ class GossipFailoverIT {
 
     @Test
     @Order(5)
-    void aStoppedSpeakerIsStoodInForAndIsOneOfThreeAgain() {
+    void aPausedSpeakerGetsAStandInAndRejoins() {
         Program speaker = product.speaker(owner);
         int before = product.speaker(successor).log().size();
         long begin = System.nanoTime();
@@ -200,7 +201,7 @@ class GossipFailoverIT {
 
     @Test
     @Order(6)
-    void afterAShortStopASpeakerAnswersWithoutWaitingForItsHeartbeat() {
+    void aSpeakerRepliesImmediatelyAfterAShortPause() {
         Program speaker = product.speaker(owner);
         long[] unanswered = new long[5];
         for (int i = 0; i < unanswered.length; i++) {
@@ -216,14 +217,14 @@ class GossipFailoverIT {
             }
         }
         Arrays.sort(unanswered);
-        // The median, as the machine may stand still too; 50 requests are a quarter of a second.
+        // Use the median, because the machine may stall too. 50 requests are a quarter of a second.
         assertTrue(unanswered[2] < 50, Arrays.toString(unanswered));
     }
 
     /** Asserts the median, so that one sample taken while the machine stalls does no harm. */
     @Test
     @Order(7)
-    void medianFailoverIsFarShorterThanMetalLbs() {
+    void medianFailoverTakesLessThan600Milliseconds() {
         List<Duration> outages = new ArrayList<>();
         for (int i = 0; i < FAILOVER_SAMPLES; i++) {
             bringHome();

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Two speakers, one of which is set up wrongly: each says so in its log and as an Event on its Pod, both keep running, and all is well as soon
- * as it is set up as it should be: each test begins with another fault, the last one ends without.
+ * Misconfigures gossip on one of two speakers, in a different way in each test. The problem must appear in the log and
+ * in an Event on the Pod, both speakers must keep running, and they must recover once the configuration is fixed.
  */
 @NeedsLab
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -75,7 +75,7 @@ class GossipProblemsIT {
 
     @Test
     @Order(1)
-    void anotherKey() {
+    void aDifferentKeyIsReported() {
         restartWrong(product.lab().gossip().withKey("other", "not the same secret"));
         expectProblem(wrong, "GossipWrongKey");
         expectProblem(right, "GossipWrongKey");
@@ -84,7 +84,7 @@ class GossipProblemsIT {
 
     @Test
     @Order(2)
-    void noKey() {
+    void aMissingKeyIsReported() {
         restartWrong(product.lab().gossip().withoutKey());
         expectProblem(wrong, "GossipNoKey");
         expectProblem(right, "GossipNotEncrypted");
@@ -93,7 +93,7 @@ class GossipProblemsIT {
 
     @Test
     @Order(3)
-    void anAddressThatTheNodeDoesNotHave() {
+    void aBindAddressThatTheNodeLacksIsReported() {
         restartWrong(Map.of("METALLB_ML_BIND_ADDR", "192.0.2.200"));
         expectProblem(wrong, "GossipBindFailed");
         assertTrue(product.speaker(wrong).isHealthy());
@@ -101,10 +101,10 @@ class GossipProblemsIT {
 
     @Test
     @Order(5)
-    void aPortThatAFirewallBlocks() {
+    void aBlockedPortIsReported() {
         product.lab().segment().block(wrong.host(), GossipSetup.PORT);
         restartWrong(Map.of());
-        // It is said after 30 s, for which a node that boots is given time.
+        // The problem is reported after 30 s, to give a booting node time.
         expectBothRunAlone();
         product.lab().segment().heal();
         product.awaitMembers(2);
@@ -112,16 +112,16 @@ class GossipProblemsIT {
 
     @Test
     @Order(4)
-    void aFileOfParametersThatIsNone() {
+    void anInvalidParameterFileIsReported() {
         restartWrong(Map.of(), product.lab().gossip().withParameters("broken", "{\"ProbeInterval\": 1"));
         expectProblem(wrong, "GossipBadConfig");
         product.awaitMembers(2);
     }
 
-    /** It has the key, as a speaker of another cluster with the same Secret. */
+    /** The member has the gossip key, like a speaker of another cluster with the same Secret. */
     @Test
     @Order(6)
-    void aMemberThatIsNoNodeBecomesASpeakerWithItsNode() {
+    void anUnknownMemberCountsAsASpeakerOnceItsNodeExists() {
         Lab lab = product.lab();
         AddressPlan.Addresses addresses = AddressPlan.client(1);
         SpeakerPod known = new SpeakerPod(

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * One cluster through a day of its life: {@code lab/manifests/home-cluster} in the namespace {@code metallb}, three nodes. Each test goes on
- * from where the one before it stopped.
+ * Follows one cluster through typical operations: {@code lab/manifests/home-cluster} in the namespace {@code metallb},
+ * on three nodes. Each test continues from the state that the previous one left.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -56,7 +56,7 @@ class HomeClusterIT {
 
     @Test
     @Order(1)
-    void servicesGetTheLowestAddressesAndSayFromWhichPool() {
+    void servicesGetTheLowestIpsAndAPoolAnnotation() {
         String database = product.awaitAddress("default", "database");
         assertNotEquals(web, database);
         assertEquals(
@@ -73,13 +73,13 @@ class HomeClusterIT {
 
     @Test
     @Order(2)
-    void nobodyAnnouncesAServiceWithoutEndpoints() {
+    void aServiceWithoutEndpointsIsNotAnnounced() {
         assertEquals(List.of(), product.answers(web));
     }
 
     @Test
     @Order(3)
-    void theElectedNodeAloneAnswersAndTheServiceIsReachable() throws IOException {
+    void onlyTheElectedNodeRepliesAndTheServiceIsReachable() throws IOException {
         product.serveEverywhere("default", "web-service");
         Node announcer = product.awaitAnnouncer(web, nodes);
         product.lab().client().flushNeighbours();
@@ -99,14 +99,14 @@ class HomeClusterIT {
 
     @Test
     @Order(4)
-    void theFullAdvertisementTakesThePlaceOfTheMinimalOne() {
+    void theFullAdvertisementReplacesTheMinimalOne() {
         product.apply(OPERATOR, "home-cluster/l2advertisement-full.yaml");
         product.awaitAnnouncer(web, nodes);
     }
 
     @Test
     @Order(5)
-    void anExcludedNodeHandsOverAndTheNewOneSaysSoOnTheWire() throws IOException {
+    void anExcludedNodeHandsOverAndTheNewOwnerSendsGratuitousArp() throws IOException {
         Node before = Product.electionWinner(web, nodes);
         List<Node> others = nodes.stream().filter(node -> !node.equals(before)).toList();
         Node successor = Product.electionWinner(web, others);
@@ -147,7 +147,7 @@ class HomeClusterIT {
                 .findFirst()
                 .orElseThrow();
         product.lab().endpoints().set("default", "web-service", List.of(ServiceEndpoint.ready(local)));
-        product.awaitAnnouncer(web, nodes); // Cluster: where the endpoint is does not matter
+        product.awaitAnnouncer(web, nodes); // with the policy Cluster, the endpoint's node does not matter
         setTrafficPolicy("Local");
         product.awaitAnsweredBy(web, local, "eth0");
         product.lab().endpoints().set("default", "web-service", List.of(ServiceEndpoint.notReady(local)));
@@ -216,7 +216,8 @@ class HomeClusterIT {
         assertEquals(0, product.controller().stop());
         Program restarted = product.lab().startController();
         restarted.awaitReady(PATIENCE);
-        product.apply("default", "gitops/default/service.yaml"); // settled once this one has an address
+        product.apply(
+                "default", "gitops/default/service.yaml"); // the controller has caught up once this Service has an IP
         product.awaitAddress("default", "my-service", "192.0.2.2");
         assertEquals(
                 before, product.service("default", "web-service").getMetadata().getResourceVersion());
@@ -225,10 +226,10 @@ class HomeClusterIT {
 
     @Test
     @Order(9)
-    void theApiServerMayGoAwayAndComeBack() {
+    void theComponentsSurviveAnApiServerOutage() {
         Node announcer = Product.electionWinner(web, nodes);
         product.lab().apiServer().stop();
-        // Long enough for several tries to connect.
+        // Long enough for several connection attempts.
         for (int i = 0; i < 10; i++) {
             assertEquals(List.of(Product.mac(announcer, "eth0")), product.answers(web));
         }
@@ -244,7 +245,7 @@ class HomeClusterIT {
     @Order(10)
     void aPoolThatIsDeletedTakesItsAddressesBack() {
         product.delete(OPERATOR, "home-cluster/ipaddresspool.yaml");
-        // Half a minute later: the pool may have been replaced only.
+        // The IPs are released after 30 s, in case the pool is only being replaced.
         assertTrue(Await.until(
                 PATIENCE.plusSeconds(30),
                 () -> product.addresses("default", "web-service").isEmpty()));
@@ -255,16 +256,16 @@ class HomeClusterIT {
 
     @Test
     @Order(11)
-    void speakersEndWithinTwoSecondsAndAreSilentThen() {
+    void speakersExitPromptlyAndStopReplying() {
         String ip = product.awaitAddress("default", "web-service");
         List<Node> left = new ArrayList<>(nodes);
         while (!left.isEmpty()) {
             Node announcer = product.awaitAnnouncer(ip, left);
             long start = System.nanoTime();
             assertEquals(0, product.speaker(announcer).stop());
-            // The promise is 2 s; the machine may be busy with other tests.
+            // The documented time is 2 s, but other tests may keep the machine busy.
             assertTrue(System.nanoTime() - start < Duration.ofSeconds(4).toNanos());
-            left.remove(announcer); // the next one takes over
+            left.remove(announcer); // the successor takes over
         }
         product.awaitSilence(ip);
     }

@@ -34,10 +34,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose interfaces, addresses and kernel parameters change while its speaker announces, and one that may not open them. */
+/**
+ * Changes a node's interfaces, addresses and kernel parameters while its speaker announces an IP, and starts a speaker
+ * that lacks the capability to open interfaces.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // the last one ends the speaker
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class) // the last test stops the speaker
 class InterfacesIT {
     private static final String PORT = "02:00:c6:33:64:f1";
     private static final String OTHER = "02:00:c6:33:64:f2";
@@ -62,7 +65,7 @@ class InterfacesIT {
 
     @Test
     @Order(1)
-    void whatAnswersIsWhatThereIs() {
+    void repliesFollowInterfaceChanges() {
         Namespace segment = product.lab().segment().namespace();
         segment.ip(
                 "link",
@@ -98,7 +101,7 @@ class InterfacesIT {
 
     @Test
     @Order(2)
-    void aKernelThatAnswersByItselfIsReported() {
+    void aKernelThatRepliesForAServiceIpIsReported() {
         assertEquals(0, risk("kernel_answers"));
         inside.sysctl("ipv4/conf/all/arp_ignore", "0");
         inside.ip("addr", "add", ip + "/32", "dev", "lo");
@@ -109,7 +112,7 @@ class InterfacesIT {
         assertTrue(
                 Await.until(PATIENCE, () -> nodeEvents().stream().anyMatch(event -> event.contains(ip))),
                 () -> "events on the node: " + nodeEvents());
-        inside.sysctl("ipv4/conf/all/arp_ignore", "1"); // tells nobody; the address that comes with it does
+        inside.sysctl("ipv4/conf/all/arp_ignore", "1"); // causes no notification; the new address below does
         inside.ip("addr", "add", "203.0.113.99/32", "dev", "lo");
         assertTrue(Await.until(PATIENCE, () -> risk("kernel_answers") == 0), () -> Product.log(speaker()));
         speaker().awaitLog(logged -> logged.event().equals("dataPathRiskGone"), PATIENCE);
@@ -117,7 +120,7 @@ class InterfacesIT {
 
     @Test
     @Order(3)
-    void aSpeakerWithoutTheCapabilitySaysSoOnceAndWaits(@TempDir Path folder) throws Exception {
+    void aSpeakerWithoutNetRawLogsOneErrorAndWaits(@TempDir Path folder) throws Exception {
         assumeTrue(Commands.find("setpriv").isPresent(), "the command setpriv is missing; install util-linux");
         speaker().stop();
         Program without = product.startSpeaker(
@@ -125,7 +128,7 @@ class InterfacesIT {
         LogLine line = without.awaitLog(logged -> logged.message().contains("CAP_NET_RAW"), Duration.ofSeconds(60));
         assertEquals("error", line.level());
         assertTrue(line.message().contains("capabilities.add: [NET_RAW]"), line.message());
-        Thread.sleep(1_500); // several more tries
+        Thread.sleep(1_500); // time for several retries
         assertTrue(without.process().isAlive());
         assertTrue(without.isHealthy());
         assertFalse(without.isReady());
@@ -142,7 +145,7 @@ class InterfacesIT {
         awaitAnswersFrom(first);
     }
 
-    // A Java that gives up capabilities first, at the place where the start script looks for one.
+    // Creates a JAVA_HOME whose java command drops capabilities first.
     private static Path javaWith(Path folder, String capabilities) throws IOException {
         Path home = Files.createTempDirectory(folder, "java");
         Path real = Path.of(System.getProperty("java.home"));

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * IPv6 on a real wire, behind a switch that snoops MLD and has a querier: the client is the kernel's own neighbour discovery. Each test goes on from
- * where the one before it stopped.
+ * Checks IPv6 against the kernel's own neighbor discovery, behind a switch with MLD snooping and a querier. Each test
+ * continues from the state that the previous one left.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -75,7 +75,7 @@ class Ipv6IT {
     private static final int HOP_LIMIT = IP + 7;
     private static final int CHECKSUM = IP + 42;
     private static final int OPTION_LENGTH = IP + 65;
-    // Who asks with bad frames; nobody's address.
+    // The source IP of malformed solicitations. No host has it.
     private static final IpAddress BAD = IpAddress.parse("2001:db8:51::250");
 
     @AutoClose
@@ -86,7 +86,7 @@ class Ipv6IT {
     private String v4;
     private String v6;
     private Node announcer;
-    private int nextGood = 0x1000; // who asks the good questions, one after the other
+    private int nextGood = 0x1000; // numbers the source IPs of valid solicitations
 
     @BeforeAll
     void start() {
@@ -130,10 +130,10 @@ class Ipv6IT {
         assertEquals(requests, metric(announcer, "metallb_layer2_responses_sent{ip=\"" + v6 + "\"}"));
     }
 
-    /** The membership is what brings the question: the switch forwards it to no other port. */
+    /** The switch forwards a solicitation only to ports that have joined its multicast group. */
     @Test
     @Order(2)
-    void questionsReachTheMemberOnly() {
+    void solicitationsReachOnlyTheGroupMember() {
         try (Wire there = Wire.on(announcer.host().port(), "icmp6 and ip6[40] = 135");
                 Wire elsewhere = Wire.on(other(announcer).host().port(), "icmp6 and ip6[40] = 135")) {
             client.inject(question(client.mac(), IpAddress.parse("2001:db8:51::251")));
@@ -144,7 +144,7 @@ class Ipv6IT {
 
     @Test
     @Order(3)
-    void kernelsThatAskAgainByUnicastAreAnswered() {
+    void unicastSolicitationsGetAReply() {
         IpAddress asker = IpAddress.parse("2001:db8:51::252");
         IpAddress target = IpAddress.parse(v6);
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
@@ -170,7 +170,7 @@ class Ipv6IT {
 
     @Test
     @Order(3)
-    void aPriorityWithoutAVlanIsNoTag() {
+    void priorityTaggedFramesCountAsUntagged() {
         IpAddress asker = IpAddress.parse("2001:db8:51::253");
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(tagged(question(client.mac(), asker), 0));
@@ -180,7 +180,7 @@ class Ipv6IT {
 
     @Test
     @Order(4)
-    void aHostThatWantsTheAddressForItselfIsToldThatItIsTaken() {
+    void duplicateAddressDetectionFindsTheAnnouncedIp() {
         client.host().namespace().sysctl("ipv6/conf/eth0/accept_dad", "1");
         client.host().namespace().ip("addr", "add", v6 + "/128", "dev", "eth0");
         try {
@@ -207,17 +207,17 @@ class Ipv6IT {
         });
         assertDroppedAs("broken_option", frame -> {
             frame[OPTION_LENGTH] = 0;
-            return sealed(frame);
+            return withChecksum(frame);
         });
         assertDroppedAs("own_frame", frame -> {
             mac(announcer).writeTo(frame, 6);
             return frame;
         });
         assertDroppedAs("vlan_tagged", frame -> tagged(frame, 5));
-        // Kept away by the bridge, or by the kernel's filter: nothing to count.
+        // The bridge or the kernel's filter drops these, so the speaker cannot count them.
         assertUnanswered(frame -> {
-            frame[PAYLOAD_LENGTH] = 0x22; // as a jumbo frame of which the beginning is here
-            return sealed(frame);
+            frame[PAYLOAD_LENGTH] = 0x22; // like the truncated start of a jumbo frame
+            return withChecksum(frame);
         });
         assertUnanswered(frame -> {
             frame[HOP_LIMIT] = 64;
@@ -235,7 +235,7 @@ class Ipv6IT {
             for (int change = 0; change < 2; change++) {
                 frame[IP + random.nextInt(frame.length - IP)] = (byte) random.nextInt(256);
             }
-            client.inject(random.nextBoolean() ? sealed(frame) : frame);
+            client.inject(random.nextBoolean() ? withChecksum(frame) : frame);
         }
         assertTrue(Await.until(PATIENCE, this::isGoodQuestionAnswered));
         assertTrue(product.speaker(announcer).isHealthy());
@@ -244,12 +244,12 @@ class Ipv6IT {
 
     @Test
     @Order(7)
-    void anInterfaceThatWasOffIsAMemberAgain() {
+    void anInterfaceRejoinsTheGroupAfterItWasDown() {
         Port port = announcer.host().port();
         port.interfaceDown();
         product.awaitAnsweredBy(v6, other(announcer), "eth0");
         port.interfaceUp();
-        // Its addresses have gone with it, and gossip needs one.
+        // The interface lost its addresses when it went down, and gossip needs one.
         announcer.host().namespace().ip("addr", "replace", port.addresses().v6() + "/64", "dev", "eth0", "nodad");
         for (String prefix : AddressPlan.POOL_PREFIXES) {
             announcer.host().namespace().ip("route", "replace", prefix, "dev", "eth0");
@@ -284,7 +284,7 @@ class Ipv6IT {
 
     @Test
     @Order(9)
-    void withoutEndpointsItIsSilentAndNoMember() {
+    void withoutEndpointsTheSpeakerStopsReplyingAndLeavesTheGroup() {
         product.lab().endpoints().setReady("default", "web", List.of());
         product.awaitSilence(v6);
         product.awaitSilence(v4);
@@ -300,7 +300,10 @@ class Ipv6IT {
                         + product.speaker(announcer).metrics().text());
     }
 
-    /** The speaker reads in order, so once the good question that follows is answered, the bad one has been read and has drawn nothing. */
+    /**
+     * The speaker reads frames in order. Once a later valid solicitation has its reply, the malformed one has been
+     * handled.
+     */
     private void assertUnanswered(UnaryOperator<byte[]> spoiled) {
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(spoiled.apply(question(client.mac(), BAD)));
@@ -326,14 +329,14 @@ class Ipv6IT {
         byte[] tagged = new byte[plain.length + 4];
         System.arraycopy(plain, 0, tagged, 0, 12);
         tagged[12] = (byte) 0x81;
-        tagged[14] = (byte) 0xa0; // a priority
+        tagged[14] = (byte) 0xa0; // the priority
         tagged[15] = (byte) vlan;
         System.arraycopy(plain, 12, tagged, 16, plain.length - 12);
         return tagged;
     }
 
-    /** With a checksum that fits (RFC 4443 section 2.3) to as much of the message as there is. */
-    private static byte[] sealed(byte[] frame) {
+    /** Sets a valid checksum (RFC 4443 section 2.3) for the part of the message that is present. */
+    private static byte[] withChecksum(byte[] frame) {
         frame[CHECKSUM] = 0;
         frame[CHECKSUM + 1] = 0;
         int sum = 58 + ((frame[PAYLOAD_LENGTH] & 0xff) << 8 | frame[PAYLOAD_LENGTH + 1] & 0xff);
@@ -361,7 +364,7 @@ class Ipv6IT {
                 .isPresent();
     }
 
-    /** How many memberships of the address's group the kernel of the node has on eth0, as it shows them itself. */
+    /** Returns how many memberships in the IP's solicited-node group the node's kernel lists for eth0. */
     private long groupsJoined(Node node) {
         String group = Ndp.solicitedNode(IpAddress.parse(v6)).toString();
         String shown = Commands.run("ip", "-n", node.host().namespace().name(), "-6", "maddr", "show", "dev", "eth0");

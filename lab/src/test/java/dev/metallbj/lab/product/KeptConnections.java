@@ -13,7 +13,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** Connections of one machine that say little and stay until this is closed. One test thread. */
+/** Holds idle or nearly idle connections from one host open until it is closed. Use from one thread. */
 final class KeptConnections implements AutoCloseable {
     private static final int LIMIT_MILLIS = 10_000;
 
@@ -28,20 +28,20 @@ final class KeptConnections implements AutoCloseable {
     }
 
     /**
-     * Opens some.
+     * Opens plain connections.
      *
-     * @param words that each says, a character a byte; empty for none
+     * @param payload what each connection sends, one byte per character; may be empty
      */
-    void open(int count, String address, int port, String words) throws IOException {
+    void open(int count, String address, int port, String payload) throws IOException {
         for (Socket socket : connect(count, address, port)) {
-            socket.getOutputStream().write(words.getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream().write(payload.getBytes(StandardCharsets.ISO_8859_1));
         }
     }
 
-    /** Opens some that say nothing after their handshake of TLS. */
+    /** Opens connections that send nothing after the TLS handshake. */
     void openEncrypted(int count, String address, int port) throws IOException {
         for (int i = 0; i < count; i++) {
-            // One by one: who has connected must begin its handshake within seconds.
+            // Connect one at a time, because the server expects the handshake within seconds.
             Socket socket = connect(1, address, port).getFirst();
             SSLSocket secure = (SSLSocket) trusting.getSocketFactory().createSocket(socket, address, port, true);
             secure.startHandshake();

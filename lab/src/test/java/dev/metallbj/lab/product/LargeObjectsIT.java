@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever may create Services in one namespace can make them as large as the API allows. That must not end the programs, whose heaps have 40 and 48 MiB,
- * nor keep them from starting.
+ * Any user who can create Services can make them as large as the API allows. That must not crash the components or keep
+ * them from starting, although their heaps have only 40 and 48 MiB.
  */
 @NeedsLab
 class LargeObjectsIT {
@@ -38,7 +38,7 @@ class LargeObjectsIT {
     private static final int PORTS = 2_000;
 
     @Test
-    void programsStartAndGoOnWhateverUsersWriteIntoTheirServices() {
+    void componentsStartAndKeepRunningWithVeryLargeServices() {
         try (Lab lab = Lab.builder()
                 .crds(ProjectFiles.get("crds/manifests"))
                 .nodes(1)

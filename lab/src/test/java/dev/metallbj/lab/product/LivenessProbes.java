@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What a kubelet would ask a program in a namespace, but one probe after the other until this is closed. Results from any thread. */
+/** Sends a kubelet's liveness probe to a component continuously until it is closed. Thread-safe. */
 final class LivenessProbes implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
@@ -19,9 +19,9 @@ final class LivenessProbes implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * One that has ended.
+     * A completed probe.
      *
-     * @param outcome {@code 200}, another status with the reason, or why there was no answer
+     * @param outcome {@code 200}, another status with its reason, or the error
      */
     record Probe(String outcome, Duration took) {}
 
@@ -62,7 +62,7 @@ final class LivenessProbes implements AutoCloseable {
         return probes.size();
     }
 
-    /** Those after which a kubelet would count a failure. */
+    /** Returns the probes that a kubelet would count as failed. */
     List<Probe> failed() {
         return probes.stream()
                 .filter(probe -> !probe.outcome.equals("200") || probe.took.compareTo(limit) >= 0)
@@ -73,7 +73,7 @@ final class LivenessProbes implements AutoCloseable {
         return probes.stream().map(Probe::took).max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
-    /** Returns when the last one has ended. */
+    /** Waits for the last probe to complete. */
     @Override
     public void close() {
         isClosed = true;

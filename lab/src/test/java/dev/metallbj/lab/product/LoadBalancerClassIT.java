@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code lab/manifests/envoy-gateway}: one floating address, with a class, beside a second load-balancer controller. */
+/**
+ * Checks {@code lab/manifests/envoy-gateway}: one floating IP with a load balancer class, next to a second controller.
+ */
 @NeedsLab
 class LoadBalancerClassIT {
     private static final String OPERATOR = "metallb-system";
@@ -23,7 +25,7 @@ class LoadBalancerClassIT {
     private static final String GATEWAY = "envoy-envoy-gateway-system-eg";
     private static final String IP = "203.0.113.10";
 
-    /** Also: both programs are started while there is no API server, wait, and go on by themselves. */
+    /** Also checks that both components wait for an API server that is down when they start. */
     @Test
     void onlyServicesOfTheClassAreTouched() {
         Lab.Builder builder = Lab.withSharedApiServer().nodes(2).interfaces("ens3", "ens4");
@@ -34,7 +36,7 @@ class LoadBalancerClassIT {
         }
     }
 
-    /** Alive, which comes with the health port, and not ready. */
+    /** Asserts that the components are live, which only needs the health port, but not ready. */
     private static void assertWaiting(Product product) {
         List<Program> programs = Stream.concat(
                         Stream.of(product.controller()),
@@ -56,7 +58,7 @@ class LoadBalancerClassIT {
         product.apply(GATEWAYS, "envoy-gateway/service.yaml");
         product.awaitAddress(GATEWAYS, GATEWAY, IP);
         product.serveEverywhere(GATEWAYS, GATEWAY);
-        // ens4 is on the segment too and stays silent.
+        // ens4 is on the same segment and must not reply.
         product.awaitAnsweredBy(IP, Product.electionWinner(IP, product.lab().nodes()), "ens3");
 
         assertEquals(before, someoneElses(product));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The sets below {@code lab/manifests/gitops}: each author's expectation (README there) comes true. Two nodes with two interfaces each. */
+/**
+ * Checks that each manifest set in {@code lab/manifests/gitops} has the effect that the README describes. Uses two
+ * nodes with two interfaces each.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ManifestSetsIT {
@@ -48,7 +51,7 @@ class ManifestSetsIT {
     }
 
     @Test
-    void oneAddressIsSharedByTwoServicesAndRefusedToAThird() {
+    void twoServicesShareAnIpAndAThirdIsRejected() {
         product.apply(OPERATOR, "gitops/default/ipaddresspool.yaml");
         product.apply(OPERATOR, "gitops/default/l2advertisement.yaml");
         product.apply("default", "gitops/default/services-shared-ip.yaml");
@@ -62,13 +65,13 @@ class ManifestSetsIT {
         product.awaitEvent("traefik", "traefik", "AllocationFailed: Failed to allocate IP for \"traefik/traefik\": ");
         assertEquals(List.of(), product.addresses("traefik", "traefik"));
 
-        // Both of the pair give the address up; the one that waits gets it without being touched.
+        // Once both Services release the IP, the pending Service gets it without being edited.
         product.delete("default", "gitops/default/services-shared-ip.yaml");
         product.awaitAddress("traefik", "traefik", "192.0.2.200");
     }
 
     @Test
-    void aServiceMayAskForItsAddress() {
+    void aServiceCanRequestItsIp() {
         product.apply(OPERATOR, "gitops/default/ipaddresspool.yaml");
         product.apply("default", "gitops/default/service-requested-ip.yaml");
         product.awaitAddress("default", "my-service", "192.0.2.200");
@@ -93,10 +96,10 @@ class ManifestSetsIT {
         product.apply("default", "gitops/default/service.yaml");
         String ip = product.awaitAddress("default", "my-service");
         product.serveEverywhere("default", "my-service");
-        assertEquals(List.of(), product.answers(ip)); // nobody is labelled as a worker
+        assertEquals(List.of(), product.answers(ip)); // no node has the worker label yet
         Node worker = product.lab().nodes().getFirst();
         worker.label("node-role.kubernetes.io/worker", "true");
-        // Both interfaces are on the one segment of the lab, so a broadcast reaches both.
+        // Both interfaces are on the same segment, so a broadcast reaches both.
         var expected = Set.of(Product.mac(worker, "eth0"), Product.mac(worker, "eth1"));
         Await.until(PATIENCE, () -> Set.copyOf(product.answers(ip)).equals(expected));
         assertEquals(expected, Set.copyOf(product.answers(ip)), () -> Product.log(product.speaker(worker)));
@@ -105,7 +108,7 @@ class ManifestSetsIT {
     }
 
     @Test
-    void bgpKindsAreStoredAndDisturbNobody() {
+    void bgpResourcesDoNotAffectLayer2() {
         for (String file : List.of("bgppeer", "bgpadvertisement", "community")) {
             product.apply(OPERATOR, "gitops/bgp-kinds/" + file + ".yaml");
         }

@@ -34,8 +34,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Without gossip, and with speakers on two of three nodes: who answers follows the speakers' Pods. Their objects are written here as the DaemonSet, the kubelet
- * and the controller of nodes would. Each test leaves the cluster as it found it.
+ * Checks that, without gossip, the speaker Pods determine which node announces. Two of three nodes have a speaker. The
+ * tests update the Pods as the DaemonSet controller, the kubelet and the node controller would, and restore the
+ * cluster.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,8 +45,8 @@ class MembersByPodsIT {
     private static final String SYSTEM = "metallb-system";
     private static final String IP = "192.0.2.53";
 
-    /** A move takes milliseconds; the machine is shared. */
-    private static final Duration MOVE = Duration.ofSeconds(5);
+    /** A move takes milliseconds, but the machine is shared. */
+    private static final Duration MOVE_LIMIT = Duration.ofSeconds(5);
 
     private static final Duration START = Duration.ofSeconds(60);
 
@@ -54,7 +55,7 @@ class MembersByPodsIT {
     @AutoClose
     private Lab lab;
 
-    /** The second and the third of the election; the first has no speaker. */
+    /** The owner and its successor rank second and third. The node that ranks first has no speaker. */
     private Node owner;
 
     private Node successor;
@@ -95,13 +96,13 @@ class MembersByPodsIT {
         awaitStatusOf(owner);
     }
 
-    /** As in a rolling update: the Pod is told to end, another one takes its place, and is ready at last. */
+    /** Follows a rolling update: the Pod terminates, and its replacement is created and becomes ready. */
     @Test
     @Order(2)
-    void theAddressMovesWhenThePodIsToldToEndAndReturnsWhenTheNextIsReady() {
+    void theIpMovesWhenThePodTerminatesAndReturnsWhenItsReplacementIsReady() {
         try (AnswerProbe arp = AnswerProbe.start(lab.client(), IP)) {
             long told = System.nanoTime();
-            pod(owner).delete(); // stays until the kubelet says that it has ended
+            pod(owner).delete(); // the Pod remains until the kubelet confirms its exit
             assertTrue(pod(owner).get().isMarkedForDeletion());
             awaitAnsweredBy(successor, arp);
             assertMove(arp, told);
@@ -123,10 +124,10 @@ class MembersByPodsIT {
         }
     }
 
-    /** The controller of nodes takes the condition Ready from the Pods of a node that it does not hear of any more. */
+    /** The node controller marks the Pods of an unreachable node as not ready. */
     @Test
     @Order(3)
-    void theAddressMovesWhenKubernetesHasLostTheNode() {
+    void theIpMovesWhenTheNodeBecomesUnreachable() {
         try (AnswerProbe arp = AnswerProbe.start(lab.client(), IP)) {
             speaker(owner).kill();
             long noticed = System.nanoTime();
@@ -142,23 +143,23 @@ class MembersByPodsIT {
         }
     }
 
-    /** One answers before and one after, and in between nobody or both for a moment. */
+    /** Asserts one announcer before and one after the move, with at most a short gap or overlap. */
     private void assertMove(AnswerProbe arp, long begin) {
         AnswerReport report = arp.report().between(begin, System.nanoTime());
         Duration unanswered = AnswerProbe.INTERVAL.multipliedBy(report.unanswered());
-        assertTrue(unanswered.compareTo(MOVE) < 0, () -> report.story(begin));
-        assertTrue(report.doubled().duration().compareTo(MOVE) < 0, () -> report.story(begin));
+        assertTrue(unanswered.compareTo(MOVE_LIMIT) < 0, () -> report.story(begin));
+        assertTrue(report.doubled().duration().compareTo(MOVE_LIMIT) < 0, () -> report.story(begin));
     }
 
     private void awaitAnsweredBy(Node node, AnswerProbe arp) {
         long begin = System.nanoTime();
         assertTrue(
-                Await.until(MOVE, () -> answers().equals(List.of(mac(node)))),
+                Await.until(MOVE_LIMIT, () -> answers().equals(List.of(mac(node)))),
                 () -> "not " + node + " but "
                         + arp.report().between(begin, System.nanoTime()).story(begin) + "; " + complaint());
     }
 
-    /** What {@code kubectl get servicel2statuses} shows. */
+    /** Waits until {@code kubectl get servicel2statuses} would show this node. */
     private void awaitStatusOf(Node node) {
         String uid = pod(node).get().getMetadata().getUid();
         assertTrue(Await.until(PATIENCE, () -> statusOwners().equals(List.of(uid))), () -> uid + " " + statusOwners());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the client measures when it is known what happens: the probes themselves are tested here. */
+/** Tests the lab's probes, by measuring events whose outcome is known. */
 @NeedsLab
 @Alone
 class ProbesIT {
@@ -72,7 +72,7 @@ class ProbesIT {
     }
 
     @Test
-    void aPlannedMoveIsSeenAsItIs() {
+    void aPlannedMoveIsMeasuredCorrectly() {
         client.flushNeighbours();
         try (UdpProbe udp = UdpProbe.start(client, IP, 7);
                 AnswerProbe arp = AnswerProbe.start(client, IP)) {
@@ -101,7 +101,7 @@ class ProbesIT {
     }
 
     @Test
-    void aCutIsAnOutageOfItsOwnLength() throws InterruptedException {
+    void aPartitionIsMeasuredAsAnOutageOfTheSameLength() throws InterruptedException {
         try (UdpProbe udp = UdpProbe.start(client, IP, 7)) {
             long begin = System.nanoTime();
             assertTrue(
@@ -118,7 +118,7 @@ class ProbesIT {
             UdpReport report = udp.settledReport().between(begin, System.nanoTime());
             Outage outage = report.longestOutage().orElseThrow();
             assertTrue(outage.over(), report::toString);
-            // The rules take effect some time before the command that sets them ends.
+            // The rules take effect shortly before the command that sets them returns.
             Duration longest =
                     Duration.ofNanos(healed - cut).plus(outage.largestGap()).plusMillis(20);
             assertTrue(outage.duration().compareTo(longest) <= 0, report + ", cut for at most " + longest);
@@ -129,7 +129,7 @@ class ProbesIT {
     }
 
     @Test
-    void theClientsOwnNeighbourTableIsNoneOfTheProbesBusiness() throws InterruptedException {
+    void probesDoNotChangeTheClientsNeighborCache() throws InterruptedException {
         client.flushNeighbours();
         try (AnswerProbe arp = AnswerProbe.start(client, IP)) {
             Thread.sleep(300);
@@ -141,7 +141,7 @@ class ProbesIT {
     }
 
     @Test
-    void aStormIsAsStrongAsItSays() throws InterruptedException {
+    void aStormSendsAtItsReportedRate() throws InterruptedException {
         Client noisy = product.lab().addClient("noisy", 1);
         ArpStorm storm = ArpStorm.start(
                 noisy,

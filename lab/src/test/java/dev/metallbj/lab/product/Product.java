@@ -32,9 +32,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Controller and speakers at work in a lab, and what tests ask of them. One test thread. */
+/** Runs a controller and speakers in a lab, and provides the checks that the tests share. Use from one thread. */
 final class Product implements AutoCloseable {
-    /** For anything that should take well under a second; the machine is shared. */
+    /**
+     * The timeout for anything that normally takes well under a second. It is generous because the machine is shared.
+     */
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final Duration ARP_WINDOW = Duration.ofMillis(200);
@@ -54,7 +56,7 @@ final class Product implements AutoCloseable {
         }
     }
 
-    /** A lab with our custom resources, one controller, and a speaker on each node; ready when this returns. */
+    /** Starts a lab with the CRDs, one controller and a speaker on each node, and waits until all are ready. */
     static Product start(Lab.Builder builder, String... flags) {
         Lab lab = builder.crds(ProjectFiles.get("crds/manifests")).start();
         try {
@@ -68,16 +70,16 @@ final class Product implements AutoCloseable {
     }
 
     /**
-     * As {@link #start}, but the control plane is out of reach for all programs until {@code meanwhile} has been run.
+     * Like {@link #start}, but no component can reach the API server until {@code meanwhile} returns.
      *
-     * @param meanwhile is given the product while it cannot be ready
+     * @param meanwhile runs while the components cannot become ready
      */
     static Product startWithoutApiServer(Lab.Builder builder, Consumer<Product> meanwhile, String... flags) {
         Lab lab = builder.crds(ProjectFiles.get("crds/manifests")).start();
         try {
             lab.nodes().forEach(node -> lab.segment().cutFromControlPlane(node.host()));
             Product product = new Product(lab, flags);
-            lab.apiServer().stop(); // the controller is on its side of the cut, and takes longer to start than this
+            lab.apiServer().stop(); // the cut does not affect the controller, which is still starting
             meanwhile.accept(product);
             lab.apiServer().start();
             lab.segment().heal();
@@ -106,19 +108,19 @@ final class Product implements AutoCloseable {
         return requireNonNull(speakers.get(node), node + " has no speaker");
     }
 
-    /** Starts the speaker of a node once more, after it has ended; returns at once. */
+    /** Restarts a node's speaker after it has exited. Returns immediately. */
     Program startSpeaker(Node node, String... flags) {
         return startSpeaker(node, Map.of(), flags);
     }
 
-    /** As {@link #startSpeaker(Node, String...)}, with more environment. */
+    /** Like {@link #startSpeaker(Node, String...)}, with additional environment variables. */
     Program startSpeaker(Node node, Map<String, String> environment, String... flags) {
         Program speaker = lab.startSpeaker(node, List.of(flags), environment, Optional.empty());
         speakers.put(node, speaker);
         return speaker;
     }
 
-    /** Ends the speaker of a node for good, and its Pod. */
+    /** Stops a node's speaker permanently and deletes its Pod. */
     void removeSpeaker(Node node) {
         speaker(node).stop();
         speakers.remove(node);
@@ -129,7 +131,7 @@ final class Product implements AutoCloseable {
         return List.copyOf(speakers.values());
     }
 
-    /** What the controller's status page answers at a path; anything but 200 fails. */
+    /** Returns the body of a path of the controller's status page. Fails unless the status is 200. */
     static String statusPage(Lab lab, String path) {
         try {
             Http.Reply reply = Http.get(
@@ -144,7 +146,7 @@ final class Product implements AutoCloseable {
         }
     }
 
-    /** Waits until every speaker counts so many members alive. */
+    /** Waits until every speaker counts this many live members. */
     void awaitMembers(int wanted) {
         List<Integer> all = Collections.nCopies(speakers.size(), wanted);
         assertTrue(
@@ -173,7 +175,7 @@ final class Product implements AutoCloseable {
         lab.endpoints().setReady(namespace, service, lab.nodes());
     }
 
-    /** Has the Service {@code my-service} of {@code gitops/default} announced; returns its address. */
+    /** Creates {@code my-service} from {@code gitops/default}, waits until it is announced, and returns its IP. */
     String announceMyService() {
         apply(lab.namespace(), "gitops/default/ipaddresspool.yaml");
         apply(lab.namespace(), "gitops/default/l2advertisement.yaml");
@@ -184,7 +186,9 @@ final class Product implements AutoCloseable {
         return ip;
     }
 
-    /** Has the Service {@code dns} of {@code dns-server} announced, which has this address; returns the node that does. */
+    /**
+     * Creates {@code dns} from {@code dns-server}, waits until this IP is announced, and returns the announcing node.
+     */
     Node announceDns(String ip) {
         apply(lab.namespace(), "dns-server/ipaddresspool.yaml");
         apply(lab.namespace(), "dns-server/l2advertisement.yaml");
@@ -198,7 +202,7 @@ final class Product implements AutoCloseable {
         return lab.kubernetes().services().inNamespace(namespace).withName(name).require();
     }
 
-    /** What the status says now. */
+    /** Returns the IPs in the Service's status. */
     List<String> addresses(String namespace, String name) {
         return ServiceAddresses.of(service(namespace, name));
     }
@@ -218,8 +222,8 @@ final class Product implements AutoCloseable {
     }
 
     /**
-     * Has the first node of the election announce the address, wherever that is at home, and waits until this node alone answers, on whatever
-     * interfaces: so tests know without asking who it is, and who comes next.
+     * Moves the IP to the node that ranks first by hash, and waits until only that node replies, on any interface.
+     * Tests can then compute both the owner and its successor.
      */
     Node awaitAnnouncer(String ip, List<Node> candidates) {
         Node winner = electionWinner(ip, candidates);
@@ -233,7 +237,7 @@ final class Product implements AutoCloseable {
         return winner;
     }
 
-    /** The nodes that answer ARP (IPv6: solicitations) for the address now. */
+    /** Returns the nodes that reply to one ARP request or neighbor solicitation. */
     Set<Node> answerers(String ip) {
         return answers(ip).stream().map(this::owner).collect(Collectors.toSet());
     }
@@ -247,7 +251,7 @@ final class Product implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError(mac + " is no node's"));
     }
 
-    /** Has an address return to a node, which then alone answers for it. */
+    /** Moves an IP back to a node and waits until only that node replies. */
     void bringHome(String ip, Node node) {
         setHome(ip, node);
         awaitAnsweredBy(ip, node, "eth0");
@@ -271,13 +275,13 @@ final class Product implements AutoCloseable {
         assertEquals(expected, answers(ip), () -> ip + " should be answered by " + node + "; " + log(speaker(node)));
     }
 
-    /** Waits until nobody answers ARP for the address. */
+    /** Waits until no node replies for the IP. */
     void awaitSilence(String ip) {
         Await.until(PATIENCE, () -> answers(ip).isEmpty());
         assertEquals(List.of(), answers(ip), () -> ip + " should not be answered");
     }
 
-    /** Every MAC that answers one ARP request (IPv6: solicitation) now. */
+    /** Returns the MACs in the replies to one ARP request or neighbor solicitation. */
     List<MacAddress> answers(String ip) {
         return lab.client().resolve(ip, ARP_WINDOW).stream().map(ArpAnswer::mac).toList();
     }
@@ -286,7 +290,7 @@ final class Product implements AutoCloseable {
         return MacAddress.parse(node.host().port(interfaceName).addresses().mac());
     }
 
-    /** The node with the lowest SHA-256 of {@code node#ip}: MetalLB's rule, written a second time as a check on the first. */
+    /** Returns the node with the lowest SHA-256 of {@code node#ip}. This is an independent copy of MetalLB's rule. */
     static Node electionWinner(String ip, List<Node> candidates) {
         return candidates.stream()
                 .min((a, b) -> Arrays.compareUnsigned(hash(a, ip), hash(b, ip)))
@@ -302,7 +306,7 @@ final class Product implements AutoCloseable {
         }
     }
 
-    /** Our events on a Service, {@code reason: message}. The API server has some of its own. */
+    /** Returns the components' Events on a Service as {@code reason: message}, without those of the API server. */
     List<String> events(String namespace, String service) {
         return lab.kubernetes().v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(event -> service.equals(event.getInvolvedObject().getName()))
@@ -311,7 +315,7 @@ final class Product implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for an event whose reason and message begin like this. */
+    /** Waits for an Event whose {@code reason: message} has this prefix. */
     void awaitEvent(String namespace, String service, String start) {
         assertTrue(
                 Await.until(

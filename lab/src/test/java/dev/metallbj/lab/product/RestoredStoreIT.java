@@ -14,18 +14,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import org.junit.jupiter.api.Test;
 
 /**
- * A snapshot of etcd is put back while controller and speakers run. The revisions of the store are lower than those they have seen, and for such a watch
- * the API server has no news until they are higher again.
+ * Restores an etcd snapshot while the controller and speakers run. The resourceVersions then are lower than those that
+ * the components have seen, so their watches get no events until the versions catch up.
  */
 @NeedsLab
 class RestoredStoreIT {
     private static final String OPERATOR = "metallb";
 
-    /** More than the API server makes by itself while it starts. */
+    /** More changes than the API server makes during its own startup. */
     private static final int LOST_CHANGES = 600;
 
     @Test
-    void whatTheSnapshotHasIsServedAndWhatItHasNotIsFree() {
+    void servicesInTheSnapshotAreAnnouncedAndOtherIpsAreReleased() {
         try (Product product = Product.start(Lab.builder().nodes(2).namespace(OPERATOR))) {
             Lab lab = product.lab();
             product.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
@@ -61,7 +61,7 @@ class RestoredStoreIT {
         return line.event().equals(event);
     }
 
-    /** Creates a Service with an endpoint on each node, and waits until it is answered. */
+    /** Creates a Service with an endpoint on each node, and waits until it is announced. */
     private static String serve(Product product, String name) {
         product.lab()
                 .kubernetes()

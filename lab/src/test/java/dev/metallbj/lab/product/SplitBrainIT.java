@@ -34,9 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The wire decides (behaviour 7): whatever gossip believes, one node answers for an address, and if one can, one does. A dual-stack Service on
- * three nodes, used by a client all the time; asked for every 5 ms by ARP and by neighbour solicitation. Each test leaves the cluster as it found
- * it.
+ * Checks that exactly one node announces an IP even when gossip is wrong about the members (behaviour 7). A client uses
+ * a dual-stack Service on three nodes throughout, and resolves its IPs every 5 ms. Each test restores the cluster.
  */
 @NeedsLab
 @Alone
@@ -46,12 +45,13 @@ class SplitBrainIT {
     private static final String V4 = "192.0.2.53";
     private static final String V6 = "2001:db8:100::53";
     private static final int IN_A_ROW = 20;
-    /** Requests a millisecond. */
-    private static final int STORM = 50;
+    private static final int STORM_REQUESTS_PER_MILLI = 50;
 
-    private static final Duration TAKE_OVER = Duration.ofSeconds(5);
-    /** Within which there is one again after a healing; the figure is 1 s ({@code make bench ONLY=partition}), the machine is shared. */
-    private static final Duration ONE_AGAIN = Duration.ofSeconds(2);
+    private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(5);
+    /**
+     * The time until one announcer remains after a partition. It is 1 s when idle ({@code make bench ONLY=partition}).
+     */
+    private static final Duration CONVERGENCE_LIMIT = Duration.ofSeconds(2);
 
     private static final String MANIFEST = """
             apiVersion: metallb.io/v1beta1
@@ -140,7 +140,7 @@ class SplitBrainIT {
         for (UdpProbe udp : List.of(udp4, udp6)) {
             UdpReport report = since(udp, fault);
             report.longestOutage()
-                    .ifPresent(outage -> assertTrue(outage.duration().compareTo(TAKE_OVER) < 0, report::toString));
+                    .ifPresent(outage -> assertTrue(outage.duration().compareTo(FAILOVER_LIMIT) < 0, report::toString));
         }
     }
 
@@ -148,24 +148,24 @@ class SplitBrainIT {
         return Set.of(Product.mac(node, "eth0"));
     }
 
-    private void assertOneAnswerer(AnswerReport report, Node node) {
+    private void assertOnlyAnnouncer(AnswerReport report, Node node) {
         assertTrue(report.sent() > 0 && report.unanswered() < report.sent(), report::toString);
         assertEquals(macOf(node), report.answerers(), report::toString);
         assertEquals(0, report.doubled().count(), report::toString);
     }
 
-    /** Nobody else may answer while the owner's speaker lives, and somebody must as soon as it does not. */
+    /** No other node may reply while the owner does, and one must take over as soon as the owner stops. */
     @Test
     @Order(1)
-    void aSpeakerThatCannotHearTheOthersGoesOnAloneUntilItFallsSilent() throws InterruptedException {
+    void anOwnerWithoutGossipKeepsItsIpUntilItStopsReplying() throws InterruptedException {
         long begin = System.nanoTime();
         try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
                 AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
             segment.blockBetweenNodes(owner.host(), GossipSetup.PORT);
             product.awaitEvent("default", "dns", "SplitBrainAvoided: ");
             Thread.sleep(5_000);
-            assertOneAnswerer(arp.report(), owner);
-            assertOneAnswerer(ndp.report(), owner);
+            assertOnlyAnnouncer(arp.report(), owner);
+            assertOnlyAnnouncer(ndp.report(), owner);
             assertNothingLost(begin);
             assertEquals(
                     1,
@@ -179,7 +179,7 @@ class SplitBrainIT {
 
     @Test
     @Order(2)
-    void aSegmentCutInTwoHasOneAnswererOnEachSideAndOneInAllAfterwards() throws InterruptedException {
+    void aPartitionHasOneAnnouncerPerSideAndOneAfterItHeals() throws InterruptedException {
         segment.cutFromNodes(owner.host());
         Await.until(PATIENCE, () -> product.answerers(V4).equals(Set.of(owner, successor)));
         try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
@@ -194,19 +194,21 @@ class SplitBrainIT {
         long healed = System.nanoTime();
         try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
                 AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
-            Thread.sleep(ONE_AGAIN.toMillis() + 700);
-            long later = healed + ONE_AGAIN.toNanos();
-            // Both have announced meanwhile, and either may learn that the other had given it up (behaviour 5.9).
+            Thread.sleep(CONVERGENCE_LIMIT.toMillis() + 700);
+            long later = healed + CONVERGENCE_LIMIT.toNanos();
+            // Both nodes announced the IP during the partition, and either may keep it (behaviour 5.9).
             Node keeper = product.answerers(V4).contains(successor) ? successor : owner;
-            assertOneAnswerer(arp.report().between(later, System.nanoTime()), keeper);
-            assertOneAnswerer(ndp.report().between(later, System.nanoTime()), keeper);
+            assertOnlyAnnouncer(arp.report().between(later, System.nanoTime()), keeper);
+            assertOnlyAnnouncer(ndp.report().between(later, System.nanoTime()), keeper);
         }
     }
 
-    /** The others hear the owner badly, and it hears them well: what it sends is lost, its answers to a unicast question too. */
+    /**
+     * Most frames from the owner to the other nodes are lost, including its replies to probes. It receives normally.
+     */
     @Test
     @Order(3)
-    void lossInOneDirectionMakesNoSecondAnswererForLong() throws InterruptedException {
+    void oneWayLossCausesNoLastingDuplicate() throws InterruptedException {
         for (Node node : nodes) {
             if (!node.equals(owner)) {
                 segment.loseOneWay(owner.host(), node.host(), 60);
@@ -217,7 +219,7 @@ class SplitBrainIT {
             Thread.sleep(4_000);
             AnswerReport report = arp.report();
             assertTrue(report.unanswered() * 100 <= report.sent() * 2, report::toString);
-            // Each false alarm is taken back within a moment.
+            // Each false takeover is undone quickly.
             assertTrue(report.doubled().count() * 4 <= report.sent(), report::toString);
         }
         assertTrue(
@@ -225,10 +227,10 @@ class SplitBrainIT {
                 () -> since(udp4, begin).toString());
     }
 
-    /** Broadcasts are answered for the dead, as EVPN fabrics do it; a unicast question is not. */
+    /** An EVPN fabric replies to broadcast requests for a dead host, but not to unicast requests. */
     @Test
     @Order(4)
-    void aFabricThatAnswersForTheDeadDoesNotStopTheFailover() {
+    void arpSuppressionDoesNotPreventFailover() {
         MacAddress dead = Product.mac(owner, "eth0");
         segment.suppressArp(V4);
         try (ArpResponder fabric = ArpResponder.start(segment.namespace(), Segment.BRIDGE, V4, dead)) {
@@ -238,10 +240,10 @@ class SplitBrainIT {
         }
     }
 
-    /** A router with proxy ARP answers every question for these addresses with its own MAC, asked by broadcast or unicast. */
+    /** A proxy ARP router replies with its own MAC to both broadcast and unicast requests. */
     @Test
     @Order(5)
-    void aRouterThatAnswersForEverybodyDoesNotStopTheFailover() {
+    void proxyArpDoesNotPreventFailover() {
         Host router = product.lab().addClient("router", 7).host();
         router.proxyArp("192.0.2.0/24");
         Await.until(
@@ -255,7 +257,7 @@ class SplitBrainIT {
                     "the router answers too");
             owner.host().unplug();
             assertTrue(
-                    Await.until(TAKE_OVER, () -> product.answers(V4).containsAll(macOf(successor))),
+                    Await.until(FAILOVER_LIMIT, () -> product.answers(V4).containsAll(macOf(successor))),
                     () -> Product.log(product.speaker(successor)));
         } finally {
             router.unplug();
@@ -263,10 +265,10 @@ class SplitBrainIT {
         }
     }
 
-    /** kube-proxy in IPVS mode without strictARP: every node's kernel answers, the winner's peers' as well. */
+    /** With kube-proxy in IPVS mode and without strictARP, the kernels of other nodes reply too. */
     @Test
     @Order(6)
-    void aKernelThatAnswersByItselfDoesNotStopAnybody() {
+    void aThirdNodesKernelRepliesDoNotPreventFailover() {
         Node other = nodes.stream()
                 .filter(node -> !node.equals(owner) && !node.equals(successor))
                 .findFirst()
@@ -281,10 +283,10 @@ class SplitBrainIT {
         }
     }
 
-    /** Address by address: what a dead speaker's node answers for by itself stays there, what it does not answer for is taken over. */
+    /** The decision is per IP. The kernel replies only for IPv4, so that IP stays and the IPv6 address moves. */
     @Test
     @Order(7)
-    void aNodeWhoseKernelAnswersForItsDeadSpeakerKeepsWhatItAnswersFor() throws InterruptedException {
+    void aNodeWithoutASpeakerKeepsTheIpsForWhichItsKernelReplies() throws InterruptedException {
         owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
         try {
             long begin = System.nanoTime();
@@ -294,7 +296,7 @@ class SplitBrainIT {
                     () -> Product.log(product.speaker(successor)));
             try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
                 Thread.sleep(2_000);
-                assertOneAnswerer(arp.report(), owner);
+                assertOnlyAnnouncer(arp.report(), owner);
             }
             assertEquals(0, since(udp4, begin).lost(), () -> since(udp4, begin).toString());
         } finally {
@@ -306,21 +308,21 @@ class SplitBrainIT {
         product.startSpeaker(owner).awaitReady(PATIENCE);
     }
 
-    /** Half of the questions are for an address that is announced. */
+    /** Half of the requests are for an announced IP. */
     @Test
     @Order(8)
-    void aStormOfQuestionsMovesNothing() throws InterruptedException {
+    void anArpStormMovesNoIp() throws InterruptedException {
         int before = failovers();
         try (ArpStorm storm = ArpStorm.start(
                 product.lab().addClient("noisy", 9),
                 List.of(
-                        new ArpStorm.Part(List.of(V4), STORM / 2),
-                        new ArpStorm.Part(List.of("192.0.2.99", "203.0.113.1"), STORM / 2)))) {
+                        new ArpStorm.Part(List.of(V4), STORM_REQUESTS_PER_MILLI / 2),
+                        new ArpStorm.Part(List.of("192.0.2.99", "203.0.113.1"), STORM_REQUESTS_PER_MILLI / 2)))) {
             long begin = System.nanoTime();
             Thread.sleep(2_000);
             double perMilli = storm.sent() * 1e6 / (System.nanoTime() - begin);
             System.out.printf("a storm of %.0f requests a millisecond%n", perMilli);
-            assertTrue(perMilli > STORM / 5.0, perMilli + " requests a millisecond");
+            assertTrue(perMilli > STORM_REQUESTS_PER_MILLI / 5.0, perMilli + " requests a millisecond");
         }
         assertEquals(before, failovers(), () -> Product.log(product.speaker(successor)));
         assertTrue(product.speakers().stream().allMatch(Program::isHealthy));

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * An address moves only when its node goes (behaviour 6.9): while the node lives and its speaker does not, another speaker answers in its name. A dual-stack
- * Service on three nodes, used by clients all the time. Each test leaves the cluster as it found it, but for the last one.
+ * Checks that an IP stays on a live node whose speaker is down, because another speaker stands in for it (behaviour
+ * 6.9). Clients use a dual-stack Service on three nodes throughout. Each test except the last restores the cluster.
  */
 @NeedsLab
 @Alone
@@ -45,20 +45,20 @@ class StandInIT {
     private static final String V4 = "192.0.2.53";
     private static final String V6 = "2001:db8:100::53";
 
-    /** Six times what it takes on a machine that does nothing else ({@code make bench ONLY=failover}). */
-    private static final Duration FAILOVER = Duration.ofSeconds(2);
+    /** Six times the failover time on an idle machine ({@code make bench ONLY=failover}). */
+    private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(2);
 
-    /** So long a speaker may try in vain to answer in another's name, where that was possible before. */
-    private static final Duration IN_VAIN = Duration.ofMillis(600);
+    /** How long a speaker may need to notice that the switch has started to drop its stand-in replies. */
+    private static final Duration SPOOF_CHECK_TIME = Duration.ofMillis(600);
 
-    /** Between two Pods of a rolling update. */
-    private static final Duration BETWEEN_PODS = Duration.ofSeconds(2);
+    /** The time between the old and the new Pod in a rolling update. */
+    private static final Duration POD_RESTART_DELAY = Duration.ofSeconds(2);
 
-    /** A kubelet looks again only after that whether a Pod is ready, and only then the next one is replaced. */
-    private static final Duration UNTIL_SEEN_READY = Duration.ofSeconds(1);
+    /** A rolling update replaces the next Pod only after the kubelet's next readiness probe. */
+    private static final Duration READINESS_PROBE_PERIOD = Duration.ofSeconds(1);
 
-    /** Of a speaker, on a machine that does much else. */
-    private static final Duration START = Duration.ofSeconds(60);
+    /** The time in which a speaker starts on a busy machine. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private static final String ARP_AND_NDP = "arp or icmp6";
 
@@ -86,7 +86,7 @@ class StandInIT {
     private Lab lab;
     private final List<Node> nodes = new ArrayList<>();
     private Node owner;
-    private Onlookers onlookers;
+    private ServiceClients clients;
 
     @BeforeAll
     void start() {
@@ -103,13 +103,13 @@ class StandInIT {
                                 && product.answerers(V6).equals(product.answerers(V4))),
                 () -> Product.log(product.controller()));
         owner = product.answerers(V4).iterator().next();
-        onlookers = new Onlookers(lab, List.of(V4, V6), 53);
+        clients = new ServiceClients(lab, List.of(V4, V6), 53);
     }
 
     @AfterAll
     void stop() {
-        if (onlookers != null) {
-            onlookers.close();
+        if (clients != null) {
+            clients.close();
         }
         if (product != null) {
             product.close();
@@ -135,28 +135,28 @@ class StandInIT {
         owner.host().plugIn();
         for (Node node : nodes) {
             if (!product.speaker(node).process().isAlive()) {
-                product.startSpeaker(node).awaitReady(START);
+                product.startSpeaker(node).awaitReady(START_TIMEOUT);
             }
         }
     }
 
     @Test
     @Order(1)
-    void aReplacedSpeakerIsMissedByNobody() {
+    void replacingASpeakerLosesNoTraffic() {
         long begin = System.nanoTime();
         replaceSpeaker(owner);
-        Onlookers.Sight sight = onlookers.since(begin);
-        sight.assertNothingMoved(owner);
-        sight.assertAllAnswered();
+        ServiceClients.Results results = clients.since(begin);
+        results.assertNothingMoved(owner);
+        results.assertAllAnswered();
     }
 
-    /** As a rolling update does it. */
+    /** Replaces a speaker as a rolling update does. */
     private void replaceSpeaker(Node node) {
         node.endSpeakerPod(lab.namespace());
         assertEquals(0, product.speaker(node).stop());
-        Await.pause(BETWEEN_PODS);
-        product.startSpeaker(node).awaitReady(START);
-        Await.pause(UNTIL_SEEN_READY);
+        Await.pause(POD_RESTART_DELAY);
+        product.startSpeaker(node).awaitReady(START_TIMEOUT);
+        Await.pause(READINESS_PROBE_PERIOD);
     }
 
     @Test
@@ -165,19 +165,19 @@ class StandInIT {
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         awaitStandIn();
-        assertSaidToBeAnnouncedBy(owner);
-        onlookers.awaitForgottenAndFound(begin, PATIENCE);
-        assertSaidToBeAnnouncedBy(owner);
-        product.startSpeaker(owner).awaitReady(START);
-        Onlookers.Sight sight = onlookers.since(begin);
-        System.out.println("speaker killed: " + sight);
-        sight.assertNothingMoved(owner);
-        sight.assertSilentAtMost(FAILOVER);
-        assertSaidToBeAnnouncedBy(owner);
+        assertReportedAnnouncer(owner);
+        clients.awaitNeighborsResolvedAgain(begin, PATIENCE);
+        assertReportedAnnouncer(owner);
+        product.startSpeaker(owner).awaitReady(START_TIMEOUT);
+        ServiceClients.Results results = clients.since(begin);
+        System.out.println("speaker killed: " + results);
+        results.assertNothingMoved(owner);
+        results.assertSilentAtMost(FAILOVER_LIMIT);
+        assertReportedAnnouncer(owner);
     }
 
-    /** What users and dashboards see: the node that forwards, whoever answers for it. */
-    private void assertSaidToBeAnnouncedBy(Node node) {
+    /** Statuses and metrics must name the node that forwards the traffic, not the stand-in. */
+    private void assertReportedAnnouncer(Node node) {
         Set<String> one = Set.of(node.name());
         Await.until(PATIENCE, () -> inStatuses().equals(one) && inMetrics().equals(one));
         assertEquals(one, inStatuses(), "ServiceL2Status");
@@ -209,27 +209,27 @@ class StandInIT {
         long begin = System.nanoTime();
         owner.host().unplug();
         awaitMoved();
-        Onlookers.Sight sight = onlookers.since(begin);
-        System.out.println("power cut of a node that is stood in for: " + sight);
-        sight.assertSilentAtMost(FAILOVER);
-        sight.assertAwayAtMost(FAILOVER);
+        ServiceClients.Results results = clients.since(begin);
+        System.out.println("power cut of a node that is stood in for: " + results);
+        results.assertSilentAtMost(FAILOVER_LIMIT);
+        results.assertOutageBelow(FAILOVER_LIMIT);
     }
 
     @Test
     @Order(4)
-    void whoStandsInMayDieToo() {
+    void anotherSpeakerReplacesAStandInThatDies() {
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         Node first = awaitStandIn();
         product.speaker(first).kill();
         assertNotEquals(first, awaitStandIn());
-        Onlookers.Sight sight = onlookers.since(begin);
-        System.out.println("speaker killed, then who stood in: " + sight);
-        sight.assertNothingMoved(owner);
-        sight.assertSilentAtMost(FAILOVER);
+        ServiceClients.Results results = clients.since(begin);
+        System.out.println("speaker killed, then who stood in: " + results);
+        results.assertNothingMoved(owner);
+        results.assertSilentAtMost(FAILOVER_LIMIT);
     }
 
-    /** As with a drain: whoever does it wants the node empty, whether its speaker is there or not. */
+    /** A cordon is a request to empty the node, whether or not its speaker is running. */
     @Test
     @Order(5)
     void aCordonMovesWhatIsStoodInForAndLosesNothing() {
@@ -239,63 +239,63 @@ class StandInIT {
         owner.setUnschedulable(true);
         try {
             awaitMoved();
-            Onlookers.Sight sight = onlookers.since(begin);
-            sight.assertNothingLost();
-            sight.assertAllAnswered();
+            ServiceClients.Results results = clients.since(begin);
+            results.assertNothingLost();
+            results.assertAllAnswered();
         } finally {
             owner.setUnschedulable(false);
         }
     }
 
-    /** Nobody knows of it: such frames have passed so far. */
+    /** The speakers do not expect this, because such frames have passed so far. The second time, they remember it. */
     @Test
     @Order(6)
-    void whereASwitchBeginsToForbidItTheNextOneTakesOverAndRemembersIt() {
-        restartOthers(); // who remember for how long the speaker was away already
+    void theSuccessorTakesOverWhenASwitchStartsDroppingStandInReplies() {
+        restartOthers(); // resets the time for which they have already stood in
         lab.segment().inspectAnswers();
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         awaitMoved();
-        Onlookers.Sight first = onlookers.since(begin);
+        ServiceClients.Results first = clients.since(begin);
         System.out.println("speaker killed behind a switch that inspects answers: " + first);
-        first.assertSilentAtMost(FAILOVER.plus(IN_VAIN));
+        first.assertSilentAtMost(FAILOVER_LIMIT.plus(SPOOF_CHECK_TIME));
         first.assertNothingLost();
 
-        product.startSpeaker(owner).awaitReady(START);
+        product.startSpeaker(owner).awaitReady(START_TIMEOUT);
         awaitHome();
         long again = System.nanoTime();
         product.speaker(owner).kill();
         awaitMoved();
-        onlookers.since(again).assertSilentAtMost(FAILOVER);
+        clients.since(again).assertSilentAtMost(FAILOVER_LIMIT);
     }
 
     @Test
     @Order(7)
-    void itEndsAfterItsTimeAndLosesNothing() {
+    void aStandInExpiresWithoutPacketLoss() {
         restartOthers("--stand-in=3s");
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         awaitStandIn();
         awaitMoved();
-        onlookers.since(begin).assertNothingLost();
+        clients.since(begin).assertNothingLost();
     }
 
     @Test
     @Order(8)
-    void switchedOffTheNextOneTakesOver() {
+    void theSuccessorTakesOverWhenStandInsAreDisabled() {
         restartOthers("--stand-in=0");
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         awaitMoved();
-        Onlookers.Sight sight = onlookers.since(begin);
-        sight.assertSilentAtMost(FAILOVER);
-        sight.assertNothingLost();
+        ServiceClients.Results results = clients.since(begin);
+        results.assertSilentAtMost(FAILOVER_LIMIT);
+        results.assertNothingLost();
     }
 
     /** An upgrade replaces one speaker right after the other. */
     @Test
     @Order(9)
-    void ofTwoNodesOneStandsInForTheOther() {
+    void twoNodesStandInForEachOther() {
         Node other =
                 nodes.stream().filter(node -> !node.equals(owner)).findFirst().orElseThrow();
         for (Node node : List.copyOf(nodes)) {
@@ -309,34 +309,34 @@ class StandInIT {
         long begin = System.nanoTime();
         replaceSpeaker(other);
         replaceSpeaker(owner);
-        Onlookers.Sight upgrade = onlookers.since(begin);
+        ServiceClients.Results upgrade = clients.since(begin);
         upgrade.assertNothingMoved(owner);
         upgrade.assertAllAnswered();
         awaitHome();
-        assertStoodInForAgainAndAgain();
+        assertStandInAfterRepeatedCrashes();
     }
 
-    private void assertStoodInForAgainAndAgain() {
+    private void assertStandInAfterRepeatedCrashes() {
         long begin = System.nanoTime();
         for (int i = 0; i < 3; i++) {
             product.speaker(owner).kill();
             awaitStandIn();
-            product.startSpeaker(owner).awaitReady(START);
+            product.startSpeaker(owner).awaitReady(START_TIMEOUT);
         }
-        Onlookers.Sight sight = onlookers.since(begin);
-        sight.assertNothingMoved(owner);
-        sight.assertSilentAtMost(FAILOVER);
+        ServiceClients.Results results = clients.since(begin);
+        results.assertNothingMoved(owner);
+        results.assertSilentAtMost(FAILOVER_LIMIT);
     }
 
     private void restartOthers(String... flags) {
         List<Node> others = nodes.stream().filter(node -> !node.equals(owner)).toList();
         others.forEach(node -> product.speaker(node).stop());
         others.forEach(node -> product.startSpeaker(node, flags));
-        others.forEach(node -> product.speaker(node).awaitReady(START));
+        others.forEach(node -> product.speaker(node).awaitReady(START_TIMEOUT));
         awaitHome();
     }
 
-    /** Waits until another speaker answers in the owner's name for both addresses; returns its node. */
+    /** Waits until another speaker replies with the owner's MAC for both IPs, and returns its node. */
     private Node awaitStandIn() {
         try (Wire wire = Wire.onBridge(lab.segment(), ARP_AND_NDP)) {
             for (String ip : List.of(V4, V6)) {
@@ -344,13 +344,13 @@ class StandInIT {
                 assertEquals(Set.of(owner), product.answerers(ip), () -> log("who answers for " + ip));
             }
             Frame answer =
-                    wire.await(this::isInTheOwnersName, PATIENCE).orElseThrow(() -> new AssertionError(log("nobody")));
+                    wire.await(this::isStandInReply, PATIENCE).orElseThrow(() -> new AssertionError(log("nobody")));
             return lab.nodeWithMac(answer.source()).orElseThrow();
         }
     }
 
-    /** A message by ARP or neighbour discovery that names the owner's MAC and comes from another. */
-    private boolean isInTheOwnersName(Frame frame) {
+    /** Matches an ARP or NDP message that contains the owner's MAC but is sent from another MAC. */
+    private boolean isStandInReply(Frame frame) {
         MacAddress mac = Product.mac(owner, "eth0");
         return !frame.source().equals(mac)
                 && (frame.arp().filter(arp -> arp.senderMac().equals(mac)).isPresent()
@@ -360,15 +360,15 @@ class StandInIT {
                                 .isPresent());
     }
 
-    /** Whether another speaker answers in the owner's name, be it besides the owner. */
+    /** Returns whether another speaker replies with the owner's MAC, even if the owner replies too. */
     private boolean isStoodInFor() {
         try (Wire wire = Wire.onBridge(lab.segment(), ARP_AND_NDP)) {
             List.of(V4, V6).forEach(product::answers);
-            return !wire.frames(this::isInTheOwnersName).isEmpty();
+            return !wire.frames(this::isStandInReply).isEmpty();
         }
     }
 
-    /** Waits until another node has both addresses. */
+    /** Waits until another node announces both IPs. */
     private void awaitMoved() {
         for (String ip : List.of(V4, V6)) {
             assertTrue(

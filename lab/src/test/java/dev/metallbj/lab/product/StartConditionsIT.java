@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a start script and a program say about a container in which they cannot start, or not as fast as they should. */
+/** Checks what the start scripts and components report in a container where they cannot start, or start slowly. */
 @NeedsLab
 class StartConditionsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int A_CORE = 1_000;
     private static final int CANNOT_START = 2;
-    /** What both start scripts ask for. */
-    private static final long LEAST = 64L << 20;
+    /** The minimum memory limit that both start scripts require. */
+    private static final long MIN_MEMORY_BYTES = 64L << 20;
 
     @TempDir
     Path folder = Path.of("");
@@ -55,7 +55,7 @@ class StartConditionsIT {
     @EnumSource
     void aMemoryLimitThatIsTooSmallIsNamedBeforeTheJvmStarts(Program.Kind kind) {
         needsCgroups();
-        Cgroup small = Cgroup.create(lab.run(), "small-" + name(kind), A_CORE, LEAST - (1 << 20));
+        Cgroup small = Cgroup.create(lab.run(), "small-" + name(kind), A_CORE, MIN_MEMORY_BYTES - (1 << 20));
         Child child = lab.processes()
                 .start(Command.of(
                                 "small-" + name(kind),
@@ -66,13 +66,13 @@ class StartConditionsIT {
         assertSaid(
                 child,
                 kind,
-                small.memoryLimitFile() + " is " + (LEAST - (1 << 20)) + ", 63Mi; at least 64Mi are needed");
+                small.memoryLimitFile() + " is " + (MIN_MEMORY_BYTES - (1 << 20)) + ", 63Mi; at least 64Mi are needed");
         assertEquals(0, small.oomKills());
     }
 
-    /** The files as cgroup v2 has them: a kernel that counts memory in v1 cannot do so in v2 at the same time. */
+    /** Simulates the files of cgroup v2, because a kernel cannot use the memory controller in v1 and v2 at once. */
     @Test
-    void aLimitOfCgroupV2CountsAsWellAndSoDoesThatOfThePod() throws IOException {
+    void cgroupV2LimitsOfTheContainerAndThePodCount() throws IOException {
         Path pod = Files.createDirectories(folder.resolve("hierarchy/kubepods/pod"));
         Files.writeString(Files.createDirectory(pod.resolve("container")).resolve("memory.max"), "max\n");
         Files.writeString(pod.resolve("memory.max"), (32 << 20) + "\n");
@@ -99,11 +99,11 @@ class StartConditionsIT {
     }
 
     @Test
-    void theLeastThatIsAskedForIsEnough() {
+    void theMinimumMemoryLimitIsSufficient() {
         needsCgroups();
         needsCaches();
-        Cgroup ofController = Cgroup.create(lab.run(), "least-controller", A_CORE, LEAST);
-        Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", A_CORE, LEAST);
+        Cgroup ofController = Cgroup.create(lab.run(), "least-controller", A_CORE, MIN_MEMORY_BYTES);
+        Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", A_CORE, MIN_MEMORY_BYTES);
         Program controller = lab.startController(List.of(), Map.of(), Optional.of(ofController));
         Program speaker = lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(ofSpeaker));
 
@@ -116,9 +116,9 @@ class StartConditionsIT {
         assertEquals(0, speaker.stop());
     }
 
-    /** The program's folder, with a cache in which nothing differs but the JVM's own name for itself. */
+    /** Uses an AOT cache that differs only in the JVM version that it records. */
     @Test
-    void aCacheOfAnotherJvmIsIgnoredAndThatIsSaid() throws IOException, InterruptedException {
+    void anAotCacheOfAnotherJvmIsIgnoredWithAWarning() throws IOException, InterruptedException {
         needsCaches();
         Program.Kind kind = Program.Kind.CONTROLLER;
         String version = System.getProperty("java.vm.version");
@@ -170,7 +170,7 @@ class StartConditionsIT {
         }
     }
 
-    /** In the header, where it stands twice: the VM's and the class library's version. */
+    /** The header contains the version twice, for the VM and for the class library. */
     private static void replace(byte[] bytes, String from, String to) {
         byte[] wanted = from.getBytes(StandardCharsets.ISO_8859_1);
         int found = 0;

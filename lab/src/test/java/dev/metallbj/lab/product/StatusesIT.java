@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What speakers say in the API about what they announce: {@code lab/manifests/dns-server} on two nodes, with a real API server. */
+/** Checks the statuses that speakers write for {@code lab/manifests/dns-server} on two nodes. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,7 +60,7 @@ class StatusesIT {
 
     @Test
     @Order(1)
-    void theAnnouncerSaysSoUnderItsNameAndPod() throws Exception {
+    void theStatusNamesTheAnnouncingNodeAndItsPod() throws Exception {
         ServiceL2Status object = awaitOnlyStatus(owner, List.of());
         assertTrue(object.getMetadata().getName().startsWith("l2-"), object.getMetadata()::getName);
         assertEquals("l2-", object.getMetadata().getGenerateName());
@@ -89,7 +89,7 @@ class StatusesIT {
 
     @Test
     @Order(2)
-    void whatSomebodyDeletesOrEditsIsPutRightAndThenLeftAlone() throws Exception {
+    void aDeletedOrEditedStatusIsRestoredOnce() throws Exception {
         Resource<ServiceL2Status> resource = resource(awaitOnlyStatus(owner, List.of()));
         String uid = resource.get().getMetadata().getUid();
         resource.delete();
@@ -131,7 +131,7 @@ class StatusesIT {
 
     @Test
     @Order(4)
-    void itMovesWithTheAddressAlsoWhileTheApiServerIsAwayAndBack() {
+    void theStatusFollowsTheIpEvenAfterAnApiServerOutage() {
         product.lab().apiServer().kill();
         try {
             product.speaker(owner).kill();
@@ -152,7 +152,7 @@ class StatusesIT {
 
     @Test
     @Order(5)
-    void eachSpeakerSaysWhetherItCanUseTheConfiguration() {
+    void eachSpeakerReportsWhetherTheConfigurationIsValid() {
         for (Node node : List.of(owner, other)) {
             awaitResult(node, ConfigurationState.Result.VALID);
         }
@@ -275,8 +275,7 @@ class StatusesIT {
         return http.sendAsync(request, String.class).get(10, TimeUnit.SECONDS).body();
     }
 
-    // An API server that has come back is ready before it has read the objects of each kind: "storage is
-    // (re)initializing".
+    // A restarted API server is ready before its caches are, and meanwhile responds with "storage is (re)initializing".
     private static boolean isServed(BooleanSupplier condition) {
         try {
             return condition.getAsBoolean();

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Somebody answers who can: rule set 2 (behaviour 5) on three nodes. Each test leaves the cluster as it found it. */
+/**
+ * Checks on three nodes that the election prefers nodes that can announce an IP (rule set 2, behaviour 5). Each test
+ * restores the cluster.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -53,7 +56,7 @@ class WhoAnswersIT {
 
     @BeforeAll
     void start() {
-        // Nobody may have an address of a node on its loopback interface.
+        // No data path, because it would put a node's IP on the other nodes' loopback interfaces.
         product = Product.start(Lab.withSharedApiServer().nodes(3).withoutDataPath());
         nodes = product.lab().nodes();
         product.lab().apiServer().manifests().applyText(POOLS, "default", Map.of());
@@ -103,7 +106,7 @@ class WhoAnswersIT {
     }
 
     @Test
-    void anAddressThatAServiceHadBeforeItAppearedAtANodeStaysWhereItIs() throws InterruptedException {
+    void aServiceIpThatLaterAppearsOnANodeDoesNotMove() throws InterruptedException {
         Node winner = product.awaitAnnouncer(V4, nodes);
         Node other = others(winner).getFirst();
         Node restarted = others(winner).getLast();
@@ -151,7 +154,7 @@ class WhoAnswersIT {
     }
 
     @Test
-    void anAddressIsAnnouncedInItsNetworkWhereANodeIsInIt() {
+    void aNodeInTheSubnetOfTheIpIsPreferred() {
         Node winner = product.awaitAnnouncer(ELSEWHERE, nodes);
         Node inside = others(winner).getFirst();
         inside.host().namespace().ip("addr", "add", "203.0.113.14/28", "dev", "eth0");
@@ -161,7 +164,7 @@ class WhoAnswersIT {
     }
 
     @Test
-    void aNodeThatStartsWaitsUntilItIsReadyAndKeepsItsAddressesWhateverFollows() throws InterruptedException {
+    void aStartingNodeWaitsUntilItIsReadyAndThenKeepsItsIps() throws InterruptedException {
         Node winner = product.awaitAnnouncer(V4, nodes);
         Node next = Product.electionWinner(V4, others(winner));
         product.speaker(winner).stop();
@@ -171,9 +174,9 @@ class WhoAnswersIT {
         assertOnly(V4, next, 3_000);
         winner.setCondition("Ready", "True");
         product.bringHome(V4, winner);
-        winner.setCondition("Ready", "False"); // as when its kubelet is started anew
+        winner.setCondition("Ready", "False"); // as during a kubelet restart
         assertOnly(V4, winner, 2_000);
-        // It loses the API server alone: who goes by the condition that follows sees it, and the node does not.
+        // Only this node loses the API server, so the other nodes see its condition change and it does not.
         product.lab().segment().cutFromControlPlane(winner.host());
         winner.setCondition("Ready", "Unknown");
         assertOnly(V4, winner, Integer.getInteger("outage.millis", 3_000));
@@ -181,10 +184,10 @@ class WhoAnswersIT {
         winner.setCondition("Ready", "True");
     }
 
-    /** The last one: connections to the API server are cut too, and take their time. */
+    /** Runs last, because it also breaks the connections to the API server, which recover slowly. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void whenAllNodesGetOtherAddressesEachSpeakerSaysSoAndAllIsAnswered() throws InterruptedException {
+    void whenAllNodeIpsChangeEachSpeakerReportsItAndServicesStayAnnounced() throws InterruptedException {
         Node first = product.awaitAnnouncer(V4, nodes);
         Node second = product.awaitAnnouncer(ELSEWHERE, nodes);
         for (Node node : nodes) {
@@ -208,7 +211,7 @@ class WhoAnswersIT {
     }
 
     private static void change(Node node, String from, String to) {
-        // Otherwise the second address of a network goes with the first.
+        // Otherwise, deleting a subnet's first address also deletes the second.
         node.host().namespace().sysctl("ipv4/conf/all/promote_secondaries", "1");
         node.host()
                 .namespace()

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A cluster in which nothing has an IPv4 address: not the machines, nor the API server, gossip or a Service. Each test goes on from where the one before
- * it stopped.
+ * Checks a cluster without any IPv4 address, whether on the hosts, the API server, gossip or Services. Each test
+ * continues from the state that the previous one left.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -78,7 +78,7 @@ class WithoutIpv4IT {
 
     @Test
     @Order(1)
-    void speakersMeetAndOneAnswers() throws IOException {
+    void speakersFormAGroupAndOneAnnounces() throws IOException {
         for (Node node : product.lab().nodes()) {
             assertEquals("", node.host().namespace().ip("-4", "addr", "show", "scope", "global"));
         }

@@ -1,3 +1,3 @@
-/** The product as a whole, on a real wire: what users' manifests promise must come true. */
+/** Tests the controller and speakers together on a real network, against what users' manifests specify. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.product;

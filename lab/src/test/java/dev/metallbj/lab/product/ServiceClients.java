@@ -20,42 +20,42 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Clients of one UDP Service at its two addresses: one asks everybody who has them every 5 ms, one uses them as often, and one uses them seldom and doubts
- * soon what it knows of its neighbours. One test thread.
+ * Three clients of a dual-stack UDP Service. One resolves its IPs every 5 ms, one sends a datagram every 5 ms, and one
+ * sends only occasionally and has a neighbor cache that expires quickly. Use from one thread.
  */
-final class Onlookers implements AutoCloseable {
-    private static final Duration SELDOM = Duration.ofMillis(1_500);
+final class ServiceClients implements AutoCloseable {
+    private static final Duration OCCASIONAL_INTERVAL = Duration.ofMillis(1_500);
 
     private final List<String> addresses;
-    private final List<AnswerProbe> questions = new ArrayList<>();
-    private final List<UdpProbe> always = new ArrayList<>();
-    private final List<UdpProbe> seldom = new ArrayList<>();
+    private final List<AnswerProbe> resolutions = new ArrayList<>();
+    private final List<UdpProbe> frequent = new ArrayList<>();
+    private final List<UdpProbe> occasional = new ArrayList<>();
     private final NeighbourStates neighbours;
 
-    /** @param addresses one of each family, announced already */
-    Onlookers(Lab lab, List<String> addresses, int port) {
+    /** @param addresses one announced IP of each family */
+    ServiceClients(Lab lab, List<String> addresses, int port) {
         this.addresses = addresses;
         Client idle = lab.addClient("idle", 1);
         idle.doubtNeighboursSoon();
         neighbours = NeighbourStates.watch(lab.processes(), idle);
         for (String ip : addresses) {
-            questions.add(AnswerProbe.start(lab.client(), ip));
-            always.add(UdpProbe.start(lab.client(), ip, port));
-            seldom.add(UdpProbe.start(idle, ip, port, SELDOM));
+            resolutions.add(AnswerProbe.start(lab.client(), ip));
+            frequent.add(UdpProbe.start(lab.client(), ip, port));
+            occasional.add(UdpProbe.start(idle, ip, port, OCCASIONAL_INTERVAL));
         }
     }
 
     /**
-     * What they saw.
+     * The clients' results, with one report per IP in each list.
      *
-     * @param questions and their answers, of each address
-     * @param always the datagrams of who uses the Service all the time, to each address
-     * @param seldom the same of who uses it seldom
+     * @param resolutions the ARP and NDP requests and their replies
+     * @param frequent the datagrams of the frequent client
+     * @param occasional the datagrams of the occasional client
      */
-    record Sight(List<AnswerReport> questions, List<UdpReport> always, List<UdpReport> seldom) {
-        /** One node's MAC alone was ever given, and this node forwarded everything. */
+    record Results(List<AnswerReport> resolutions, List<UdpReport> frequent, List<UdpReport> occasional) {
+        /** Asserts that all replies had this node's MAC, and that this node served every datagram. */
         void assertNothingMoved(Node node) {
-            for (AnswerReport report : questions) {
+            for (AnswerReport report : resolutions) {
                 assertEquals(Set.of(Product.mac(node, "eth0")), report.answerers(), this::toString);
                 assertEquals(0, report.doubled().count(), this::toString);
             }
@@ -73,50 +73,54 @@ final class Onlookers implements AutoCloseable {
         }
 
         private List<UdpReport> datagrams() {
-            return Stream.concat(always.stream(), seldom.stream()).toList();
+            return Stream.concat(frequent.stream(), occasional.stream()).toList();
         }
 
         void assertAllAnswered() {
-            questions.forEach(report -> assertEquals(0, report.unanswered(), this::toString));
+            resolutions.forEach(report -> assertEquals(0, report.unanswered(), this::toString));
         }
 
         void assertSilentAtMost(Duration limit) {
-            questions.forEach(report -> assertTrue(
+            resolutions.forEach(report -> assertTrue(
                     report.longestSilence().compareTo(limit) < 0,
                     () -> "silent for longer than " + limit.toMillis() + " ms: " + this));
         }
 
-        /** Who used the Service noticed no more than that. */
-        void assertAwayAtMost(Duration limit) {
-            always.forEach(report -> report.longestOutage()
+        /** Asserts that the frequent client's longest outage was below the limit. */
+        void assertOutageBelow(Duration limit) {
+            frequent.forEach(report -> report.longestOutage()
                     .ifPresent(outage -> assertTrue(outage.duration().compareTo(limit) < 0, this::toString)));
         }
 
         @Override
         public String toString() {
-            return "questions " + questions + ", longest silence "
-                    + questions.stream()
+            return "resolutions " + resolutions + ", longest silence "
+                    + resolutions.stream()
                             .map(report -> report.longestSilence().toMillis() + " ms")
                             .toList()
-                    + "; datagrams all the time " + always + " by "
-                    + always.stream().map(UdpReport::owners).toList() + ", seldom " + seldom;
+                    + "; datagrams all the time " + frequent + " by "
+                    + frequent.stream().map(UdpReport::owners).toList() + ", occasional " + occasional;
         }
     }
 
-    /** From a moment on until now; takes the second in which everything sent so far is answered or given up. */
-    Sight since(long begin) {
+    /** Returns the results from {@code begin} until now. Waits a second for outstanding replies. */
+    Results since(long begin) {
         long end = System.nanoTime();
         Await.pause(AnswerProbe.ANSWER_LIMIT);
-        return new Sight(
-                questions.stream()
+        return new Results(
+                resolutions.stream()
                         .map(probe -> probe.report().between(begin, end))
                         .toList(),
-                always.stream().map(probe -> probe.report().between(begin, end)).toList(),
-                seldom.stream().map(probe -> probe.report().between(begin, end)).toList());
+                frequent.stream()
+                        .map(probe -> probe.report().between(begin, end))
+                        .toList(),
+                occasional.stream()
+                        .map(probe -> probe.report().between(begin, end))
+                        .toList());
     }
 
-    /** Waits until the seldom user's kernel has given up what it knew of both addresses, and has found them again. */
-    void awaitForgottenAndFound(long since, Duration limit) {
+    /** Waits until the occasional client's cache entries for both IPs have failed and become reachable again. */
+    void awaitNeighborsResolvedAgain(long since, Duration limit) {
         for (String ip : addresses) {
             assertTrue(
                     Await.until(limit, () -> {
@@ -131,9 +135,9 @@ final class Onlookers implements AutoCloseable {
 
     @Override
     public void close() {
-        questions.forEach(AnswerProbe::close);
-        always.forEach(UdpProbe::close);
-        seldom.forEach(UdpProbe::close);
+        resolutions.forEach(AnswerProbe::close);
+        frequent.forEach(UdpProbe::close);
+        occasional.forEach(UdpProbe::close);
         neighbours.close();
     }
 }
