@@ -61,6 +61,14 @@ public final class Election {
         return new Election(service, placement, snapshot).excluded();
     }
 
+    /** Returns the interfaces on which the node may announce the Service, whether or not it is a candidate. */
+    public static Interfaces interfaces(String node, ServiceView service, Placement placement, NodeSnapshot snapshot) {
+        List<L2Advertisement> advertisements = forService(placement.advertisements(), service, snapshot.rules());
+        return snapshot.node(node)
+                .map(view -> Candidates.interfacesOf(view, advertisements))
+                .orElse(Interfaces.NONE);
+    }
+
     private Decision decide(NodeOrder order) {
         if (!service.endpoints().anyServing()) {
             return new Nobody(Reason.NO_ENDPOINTS, List.of());

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 
@@ -30,9 +29,8 @@ public final class NodeSnapshot {
     private record Nodes(Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners) {}
 
     /** What speakers say of their nodes, by node name; nothing of those that have not said it. */
-    private record Said(
-            Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks, Arrivals arrivals) {
-        static final Said NOTHING = new Said(Map.of(), Map.of(), NodeNetworks.NONE, Arrivals.NONE);
+    private record Said(Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks) {
+        static final Said NOTHING = new Said(Map.of(), Map.of(), NodeNetworks.NONE);
     }
 
     private final Nodes nodes;
@@ -41,8 +39,6 @@ public final class NodeSnapshot {
     private final RuleSet rules;
     private final Said said;
     private final Set<Integer> servicesFirst;
-
-    private final Arrivals.Seniority seniority;
 
     /** Worked out so far; replaced as a whole, so that several threads may ask: at worst one of them works for nothing. */
     private volatile List<Candidates> known = List.of();
@@ -87,7 +83,6 @@ public final class NodeSnapshot {
         this.rules = rules;
         this.said = said;
         this.servicesFirst = servicesFirst;
-        this.seniority = rules.homes() ? said.arrivals.among(nodes.names, members) : Arrivals.Seniority.EQUAL;
     }
 
     /** The same cluster with other members, as for the question who would win if a speaker met on the wire were live. */
@@ -101,7 +96,7 @@ public final class NodeSnapshot {
      * @param up by node name; of a node that is not in it nothing is known, and all count as up
      */
     public NodeSnapshot withInterfacesUp(Map<String, Interfaces> up) {
-        Said more = new Said(Map.copyOf(up), said.reach, said.networks, said.arrivals);
+        Said more = new Said(Map.copyOf(up), said.reach, said.networks);
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
     }
 
@@ -111,13 +106,7 @@ public final class NodeSnapshot {
      * @param reach by node name; as long as one candidate is missing, nobody's counts
      */
     public NodeSnapshot withReach(Map<String, NodeReach> reach) {
-        Said more = new Said(said.up, Map.copyOf(reach), new NodeNetworks(reach.values()), said.arrivals);
-        return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
-    }
-
-    /** The same cluster, where these say when they came. */
-    public NodeSnapshot withArrivals(Arrivals arrivals) {
-        Said more = new Said(said.up, said.reach, said.networks, arrivals);
+        Said more = new Said(said.up, Map.copyOf(reach), new NodeNetworks(reach.values()));
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
     }
 
@@ -128,10 +117,6 @@ public final class NodeSnapshot {
      */
     public NodeSnapshot withServicesFirst(Set<Integer> digests) {
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, said, Set.copyOf(digests));
-    }
-
-    public Arrivals arrivals() {
-        return said.arrivals;
     }
 
     public Members members() {
@@ -174,15 +159,6 @@ public final class NodeSnapshot {
             }
         }
         return Optional.empty();
-    }
-
-    /** When the first of the live speakers came, if that was before the one of this node. */
-    public OptionalLong cameBefore(String node) {
-        return seniority.isBehind(node, 0) ? OptionalLong.of(seniority.first()) : OptionalLong.empty();
-    }
-
-    Arrivals.Seniority seniority() {
-        return seniority;
     }
 
     Optional<NodeReach> reach(String node) {

@@ -72,7 +72,8 @@ final class RuleLevel {
             case LATER -> RuleSet.CLASSIC;
             case 1 -> RuleSet.SET_1;
             case 2 -> RuleSet.SET_2;
-            default -> RuleSet.SET_3;
+            case 3 -> RuleSet.SET_3;
+            default -> RuleSet.SET_4;
         };
     }
 

@@ -13,8 +13,8 @@ import java.util.Set;
  * <p>Remembers who was there; one thread, time is an argument: monotonic nanoseconds, of any sign.
  */
 public final class RuleNegotiation {
-    /** Number of the newest rule set: {@link RuleSet#SET_3}. */
-    public static final int NEWEST = 3;
+    /** Number of the newest rule set: {@link RuleSet#SET_4}. */
+    public static final int NEWEST = 4;
 
     /** In {@link InForce#askAgain}: only when the speakers change. */
     public static final long NEVER = Long.MAX_VALUE;
@@ -67,11 +67,6 @@ public final class RuleNegotiation {
     /** A speaker of another version, for tests of mixtures. */
     public RuleNegotiation(int newest) {
         this.newest = newest;
-    }
-
-    /** Whether homes count under the rules of this number. */
-    public static boolean asksForHomes(int number) {
-        return RuleLevel.rules(number).homes();
     }
 
     /**

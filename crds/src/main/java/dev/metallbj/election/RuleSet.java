@@ -20,8 +20,10 @@ public enum RuleSet {
     /** Rule set 2: who can answer comes first. */
     SET_2,
 
-    /** Rule set 3, the newest: an address moves only when its node goes. */
-    SET_3;
+    /** Rule set 3: an address moves only when its node goes. */
+    SET_3,
+    /** Rule set 4, the newest: ownership is checked continuously on the network. */
+    SET_4;
 
     /** {@code serviceSelectors} of advertisements are looked at. */
     boolean serviceSelectors() {
@@ -77,6 +79,11 @@ public enum RuleSet {
     /** The home of a Service's addresses ranks before the hash. */
     public boolean homes() {
         return compareTo(SET_3) >= 0;
+    }
+
+    /** Speakers audit each other, and a node that returns leaves its IPs with the node that took them over. */
+    public boolean keepsTakenOverIps() {
+        return compareTo(SET_4) >= 0;
     }
 
     /** While a node lives and its speaker does not, another speaker answers in its name. */

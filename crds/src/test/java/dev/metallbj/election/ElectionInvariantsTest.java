@@ -34,10 +34,13 @@ import org.junit.jupiter.api.Test;
 final class ElectionInvariantsTest {
     private static final int CLUSTERS = 3000;
     private static final List<RuleSet> RULES = List.of(
-            RuleSet.CLASSIC_0_15, RuleSet.CLASSIC_0_16, RuleSet.CLASSIC, RuleSet.SET_1, RuleSet.SET_2, RuleSet.SET_3);
-
-    /** Its speaker came at revision 50, after all others. */
-    private static final String RETURNED = returned();
+            RuleSet.CLASSIC_0_15,
+            RuleSet.CLASSIC_0_16,
+            RuleSet.CLASSIC,
+            RuleSet.SET_1,
+            RuleSet.SET_2,
+            RuleSet.SET_3,
+            RuleSet.SET_4);
 
     /** All that one election is made of, so that a test may change one part. */
     private record Cluster(
@@ -58,17 +61,10 @@ final class ElectionInvariantsTest {
 
         Decision decide(NodeOrder order) {
             Map<String, NodeReach> reach = new HashMap<>();
-            Map<String, Long> since = new HashMap<>();
-            Map<String, Long> read = new HashMap<>();
             nodes.forEach(node -> reach.put(node.name(), reach(node.name())));
-            nodes.forEach(node -> since.put(node.name(), since(node.name())));
-            nodes.stream()
-                    .filter(node -> read(node.name()) < Long.MAX_VALUE)
-                    .forEach(node -> read.put(node.name(), read(node.name())));
             NodeSnapshot snapshot = new NodeSnapshot(nodes, Members.of(live), false, rules)
                     .withInterfacesUp(up)
-                    .withReach(reach)
-                    .withArrivals(new Arrivals(since, read));
+                    .withReach(reach);
             return Election.decide(service, new Placement("pool", advertisements), snapshot, order);
         }
 
@@ -109,22 +105,6 @@ final class ElectionInvariantsTest {
                 places.add(new NodeReach.Place("eth" + i, families, networks));
             }
             return new NodeReach(random.nextInt(4) == 0, random.nextInt(8) > 0, places);
-        }
-
-        /** When its speaker came, by the name too. */
-        static long since(String node) {
-            return 10L * new Random(31L * node.hashCode()).nextInt(node.startsWith("back") ? 6 : 5);
-        }
-
-        /** The newest home that its speaker knows, if it reads no more; some do not. */
-        static long read(String node) {
-            Random random = new Random(37L * node.hashCode());
-            return random.nextInt(5) == 0 ? 10L * random.nextInt(5) : Long.MAX_VALUE;
-        }
-
-        long came(String node) {
-            long home = service.home().map(HomeNode::revision).orElse(0L);
-            return read(node) < home ? Long.MAX_VALUE : Math.max(since(node), home);
         }
 
         boolean isHome(String node) {
@@ -295,38 +275,9 @@ final class ElectionInvariantsTest {
                     .thenComparing(Comparator.comparingInt(cluster::rank).reversed())
                     .thenComparing(cluster::isCordoned)
                     .thenComparing(Comparator.comparingInt(cluster::preference).reversed())
-                    .thenComparingLong(cluster::came)
                     .thenComparing(Comparator.comparing(cluster::isHome).reversed()));
             assertEquals(expected, ranking(cluster.under(RuleSet.SET_3).decide()));
             return !expected.equals(before);
-        });
-    }
-
-    /** However short it was away, and whatever its homes are. */
-    @Test
-    void whoComesBackTakesNothingUntilItsHomesAreWrittenAnew() {
-        forEachCluster((cluster, random) -> {
-            Cluster present = cluster.under(RuleSet.SET_3).withHome(new HomeNode(RETURNED, 49));
-            Optional<String> before = present.decide().winnerIfAny();
-            List<NodeView> more = new ArrayList<>(present.nodes());
-            NodeView like = more.get(random.nextInt(more.size()));
-            more.add(new NodeView(RETURNED, like.labels(), false, false));
-            Set<String> live = new HashSet<>(present.live());
-            live.add(RETURNED);
-            Cluster grown =
-                    new Cluster(more, live, present.up(), present.rules(), present.advertisements(), present.service());
-            Optional<String> after = grown.decide().winnerIfAny();
-            assertTrue(
-                    before.isEmpty()
-                            || after.equals(before)
-                            || grown.rank(RETURNED) > grown.rank(before.get())
-                            || grown.isCordoned(before.get())
-                            || Cluster.read(before.get()) < 49
-                            || grown.preference(RETURNED) > grown.preference(before.get()),
-                    () -> before + " -> " + after);
-            Optional<String> written =
-                    grown.withHome(new HomeNode(RETURNED, 50)).decide().winnerIfAny();
-            return !written.equals(after);
         });
     }
 
@@ -379,14 +330,6 @@ final class ElectionInvariantsTest {
             telling += property.holds(cluster(random), random) ? 1 : 0;
         }
         assertTrue(telling > CLUSTERS / 100, "hardly a cluster tells anything: " + telling);
-    }
-
-    private static String returned() {
-        for (int i = 0; ; i++) {
-            if (Cluster.since("back-" + i) == 50 && Cluster.read("back-" + i) == Long.MAX_VALUE) {
-                return "back-" + i;
-            }
-        }
     }
 
     private static List<String> ranking(Decision decision) {

@@ -17,23 +17,23 @@ final class RuleNegotiationTest {
     private static final long NOW = 0;
 
     private static final Map<String, Peer> ALONE = Map.of();
-    private static final Peer SAME = new Ours(3, 3);
+    private static final Peer SAME = new Ours(4, 4);
 
     private final RuleNegotiation rules = new RuleNegotiation();
 
     @Test
     void amongOurOwnTheNewestHolds() {
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
     }
 
     @Test
     void whoIsAloneUsesTheNewestAtOnce() {
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
     }
 
     @Test
     void speakersThatStartTogetherUseTheNewestAtOnce() {
-        assertEquals(RuleSet.SET_3, rules.decide(NOW, NOW, Map.of("b", SAME)).rules());
+        assertEquals(RuleSet.SET_4, rules.decide(NOW, NOW, Map.of("b", SAME)).rules());
     }
 
     @Test
@@ -60,7 +60,7 @@ final class RuleNegotiationTest {
     @Test
     void aLowerSetIsEnteredAtOnceAndLeftTenSecondsAfterItsLastMember() {
         Map<String, Peer> mixed = Map.of("b", SAME, "c", new Original(""), "d", new Original(""));
-        assertEquals(RuleSet.SET_3, at(NOW, Map.of("b", SAME)).rules());
+        assertEquals(RuleSet.SET_4, at(NOW, Map.of("b", SAME)).rules());
         assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, RuleNegotiation.NEVER), at(NOW + 1, mixed));
         assertEquals(
                 RuleSet.CLASSIC_0_16,
@@ -68,7 +68,7 @@ final class RuleNegotiationTest {
         InForce held = at(3 * SECOND, Map.of("b", SAME));
         assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 13 * SECOND), held);
         assertEquals(held, at(13 * SECOND - 1, Map.of("b", SAME)));
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
     }
 
     @Test
@@ -89,7 +89,7 @@ final class RuleNegotiationTest {
                 new InForce(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(5 * SECOND, Map.of("c", new Original("0.16"))));
         assertEquals(new InForce(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(6 * SECOND, ALONE));
         assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 16 * SECOND), at(11 * SECOND, ALONE));
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
     }
 
     /** A rolling update from version 0.1.0. */
@@ -98,7 +98,7 @@ final class RuleNegotiationTest {
         Peer old = new Ours(1, 1);
         assertEquals(new InForce(RuleSet.SET_1, 1, RuleNegotiation.NEVER), at(NOW, Map.of("b", old, "c", SAME)));
         assertEquals(new InForce(RuleSet.SET_1, 1, 11 * SECOND), at(SECOND, Map.of("c", SAME)));
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), at(11 * SECOND, Map.of("c", SAME)));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(11 * SECOND, Map.of("c", SAME)));
         RuleNegotiation ofTheOld = new RuleNegotiation(1);
         assertEquals(
                 new InForce(RuleSet.SET_1, 1, RuleNegotiation.NEVER),
@@ -108,7 +108,7 @@ final class RuleNegotiationTest {
     @Test
     void mixturesWithLaterVersionsTakeTheLowest() {
         assertEquals(
-                2, at(NOW, Map.of("b", new Ours(3, 1), "c", new Ours(2, 1))).number());
+                2, at(NOW, Map.of("b", new Ours(4, 1), "c", new Ours(2, 1))).number());
         RuleNegotiation third = new RuleNegotiation(3);
         assertEquals(3, third.decide(NOW, JOINED, Map.of("b", new Ours(5, 3))).number());
         assertEquals(
@@ -119,37 +119,37 @@ final class RuleNegotiationTest {
 
     @Test
     void aNewcomerUsesNothingHigherThanTheOthers() {
-        Map<String, Peer> holding = Map.of("b", new Ours(3, 0), "c", SAME);
+        Map<String, Peer> holding = Map.of("b", new Ours(4, 0), "c", SAME);
         assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
         assertEquals(0, rules.decide(10 * SECOND - 1, NOW, holding).number());
-        assertEquals(new InForce(RuleSet.SET_3, 3, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
+        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
         assertEquals(0, rules.decide(20 * SECOND, 20 * SECOND, holding).number(), "joined again");
     }
 
     @Test
     void aNewcomerFollowsWhoGoesUp() {
-        Map<String, Peer> newcomer = Map.of("b", new Ours(3, 0), "c", new Ours(3, 0));
+        Map<String, Peer> newcomer = Map.of("b", new Ours(4, 0), "c", new Ours(4, 0));
         assertEquals(0, rules.decide(NOW, NOW, newcomer).number());
-        Map<String, Peer> risen = Map.of("b", SAME, "c", new Ours(3, 0));
-        assertEquals(3, rules.decide(SECOND, NOW, risen).number());
-        assertEquals(3, rules.decide(2 * SECOND, NOW, risen).number());
+        Map<String, Peer> risen = Map.of("b", SAME, "c", new Ours(4, 0));
+        assertEquals(4, rules.decide(SECOND, NOW, risen).number());
+        assertEquals(4, rules.decide(2 * SECOND, NOW, risen).number());
         assertEquals(0, rules.decide(3 * SECOND, NOW, newcomer).number(), "down again");
     }
 
     @Test
     void aSpeakerThatWasAwayHasNotGoneUp() {
-        rules.decide(NOW, NOW, Map.of("b", new Ours(3, 0), "c", new Ours(3, 0)));
-        rules.decide(SECOND, NOW, Map.of("c", new Ours(3, 0)));
+        rules.decide(NOW, NOW, Map.of("b", new Ours(4, 0), "c", new Ours(4, 0)));
+        rules.decide(SECOND, NOW, Map.of("c", new Ours(4, 0)));
         assertEquals(
                 0,
-                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new Ours(3, 0)))
+                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new Ours(4, 0)))
                         .number());
     }
 
     @Test
     void aNewcomerDoesNotMistakeOneOriginalForAnother() {
         // The others remember an older one that this speaker never met; what it sees is all that it can go by.
-        Map<String, Peer> mixed = Map.of("b", new Ours(3, 0), "c", new Original("0.17.0"));
+        Map<String, Peer> mixed = Map.of("b", new Ours(4, 0), "c", new Original("0.17.0"));
         assertEquals(RuleSet.CLASSIC, rules.decide(NOW, NOW, mixed).rules());
     }
 

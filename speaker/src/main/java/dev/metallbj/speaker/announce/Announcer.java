@@ -1,17 +1,13 @@
 package dev.metallbj.speaker.announce;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.announce.decide.OpenInterfaces;
 import dev.metallbj.speaker.announce.hold.Announcements;
-import dev.metallbj.speaker.announce.hold.ServiceAnnouncements.Ask;
 import dev.metallbj.speaker.announce.listen.CaptureFilter;
 import dev.metallbj.speaker.announce.members.Fence;
 import dev.metallbj.speaker.announce.members.GossipAddress;
 import dev.metallbj.speaker.announce.members.GossipCarrier;
 import dev.metallbj.speaker.announce.members.GroupChange;
-import dev.metallbj.speaker.announce.members.HomeReaders;
-import dev.metallbj.speaker.announce.members.Homecoming;
 import dev.metallbj.speaker.announce.members.LiveSpeakers;
 import dev.metallbj.speaker.announce.members.OwnMeta;
 import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
@@ -59,8 +55,6 @@ public final class Announcer {
     private final GossipAddress gossipAddress;
     private final LiveSpeakers speakers;
     private final OwnMeta ownMeta;
-    private final Homecoming homecoming;
-    private final HomeReaders homeReaders = new HomeReaders();
     private final Stages stages;
     private final Heartbeat heartbeat;
     private final CaptureFilter filter;
@@ -79,10 +73,10 @@ public final class Announcer {
     /** Nothing is decided any more. */
     private boolean withdrawn;
 
-    private boolean saidAllDecided;
+    /** Whether all IPs should be claimed again, because a node that was out of reach may have announced them. */
+    private boolean refreshDue;
 
-    /** What is decided on anew later, as when a speaker comes or goes, is announced as it was meanwhile. */
-    private boolean decidedOnce;
+    private boolean saidAllDecided;
 
     private String missing = "not started";
     private long nextAtRest;
@@ -108,14 +102,8 @@ public final class Announcer {
         this.carrier = new GossipCarrier(around.gossip(), around.carrier());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
-                settings.node(),
-                settings.ignoreExcludeLabel(),
-                settings.newestRules(),
-                around.cluster(),
-                homeReaders,
-                log);
+                settings.node(), settings.ignoreExcludeLabel(), settings.newestRules(), around.cluster(), log);
         this.ownMeta = new OwnMeta(around.gossip(), settings.newestRules());
-        this.homecoming = new Homecoming(settings.node());
         this.stages = Stages.of(
                 settings,
                 around.cluster(),
@@ -128,6 +116,7 @@ public final class Announcer {
                 now);
         this.filter = new CaptureFilter(around.cluster(), around.open(), stages.table());
         this.publisher = new Publisher(around, stages, filter, published);
+        around.inbox().wakeFor(ip -> published.get().watches(ip));
         this.heartbeat = new Heartbeat(now);
         this.nextAtRest = now + AT_REST_LINE;
     }
@@ -157,7 +146,7 @@ public final class Announcer {
         if (fence.takeOpened()) {
             publisher.startAgain(fence.lastStopNanos());
             nodesChanged = true;
-            stages.listener().restart(now);
+            stages.planner().resumed(now);
         }
         // Asked first: what this turn looks at and tells the others must not be from before that.
         isRead = around.cluster().isRead();
@@ -238,67 +227,52 @@ public final class Announcer {
         if (!seen.links().all().equals(before.links().all())) {
             log.links(seen.links().all());
         }
-        stages.planner().follow(seen.open(), seen.mayTakeOver());
+        stages.planner().follow(seen.group(), seen.open(), seen.mayTakeOver(), seen.now());
         nodesChanged |= seen.mayTakeOver() != before.mayTakeOver();
-        nodesChanged |= ownMeta.use(seen.open(), !around.cluster().hasBeenReady());
-        if (isRead) {
-            followHomes(seen.group(), seen.now());
-        }
+        nodesChanged |=
+                ownMeta.use(seen.open(), seen.links().local(), !around.cluster().hasBeenReady());
         if (!seen.group().equals(before.group())) {
-            stages.planner().homes().follow(seen.group());
-            stages.services().reconsider(seen.now(), due::addUrgent);
             GroupChange change = new GroupChange(before.group(), seen.group());
             stages.macs().follow(seen.group());
             change.lost().ifPresent(nodes -> {
                 nodesChanged = true;
-                stages.planner().forEachOwnedBy(nodes, due::addUrgent);
+                stages.planner().ownerships().forEachInvolving(nodes, due::addUrgent);
             });
-            if (change.hasReturned()) {
-                // Clients on the other side still hold another MAC for what is ours.
-                stages.sender().refresh(seen.now());
-            }
+            refreshDue |= change.hasReturned();
         }
-    }
-
-    private void followHomes(Group group, long now) {
-        Revisions read = around.cluster().revisions();
-        if (!seen.closedInterface().isEmpty()) {
-            homecoming.unplugged(group, read.services(), now);
-        }
-        boolean standsInAlone =
-                !group.hasLive() && !stages.planner().absent().told(now).isEmpty();
-        homecoming.follow(
-                group, read.services(), standsInAlone || stages.inquiries().hasAnyAnswered(), now);
-        nodesChanged |= ownMeta.use(homecoming.words(read.homes(), group, now));
-        nodesChanged |= homeReaders.follow(group, read.homes(), now);
     }
 
     private void hear() {
-        stages.listener().follow(seen.group(), seen.mayTakeOver(), seen.now());
-        around.inbox().drainTestimonies(stages.planner().absent()::testified);
+        around.inbox().drainTestimonies(stages.planner().standIns()::testified);
         List<Claim> claims = new ArrayList<>();
         around.inbox().drainClaims(claims);
         for (Claim claim : claims) {
             stages.listener().hear(claim, seen.links(), seen.now());
         }
-        stages.listener().conclude(seen.now());
+        stages.listener().conclude(seen.now()).forEach(due::addUrgent);
+        refreshDue |= stages.planner().ownerships().takeRefresh();
     }
 
     private Decided decide(Observed before) {
         if (withdrawn || !isRead) {
-            return new Decided(false, 0, stages.table().takeChanges(), List.of());
+            return new Decided(false, 0, stages.table().takeChanges());
         }
         collect(before);
         boolean isAny = !due.isEmpty();
         long begun = isAny ? around.nanoTime().getAsLong() : 0;
         if (due.takeEvery()) {
             around.cluster().forEachService(due::add);
-            stages.planner().forEachKnown(due::add);
+            stages.planner().ownerships().forEachService(due::add);
         }
         due.take(this::decide);
         stages.planner().tick(seen.now(), due::add);
-        List<Ask> asks = stages.services().tick(seen.now());
-        return new Decided(isAny, begun, stages.table().takeChanges(), asks);
+        stages.services().tick(seen.now());
+        if (refreshDue && due.isEmpty()) {
+            // Only now is it known which IPs this node should keep. Claiming the others would misdirect clients.
+            refreshDue = false;
+            stages.sender().refresh(seen.now());
+        }
+        return new Decided(isAny, begun, stages.table().takeChanges());
     }
 
     private void collect(Observed before) {
@@ -306,26 +280,14 @@ public final class Announcer {
             started = true;
             nodesChanged = false;
             stages.planner()
-                    .follow(
-                            speakers.snapshot(
-                                    seen.group(),
-                                    ownMeta.shown(),
-                                    stages.planner().absent().told(seen.now()).keySet(),
-                                    leaving,
-                                    seen.now()),
-                            seen.group());
-            stages.planner().forEachOwnedBy(speakers.takeGone(), due::addUrgent);
-            stages.listener().follow(seen.group(), seen.mayTakeOver(), seen.now()); // other rules may hold
+                    .follow(speakers.snapshot(seen.group(), ownMeta.shown(), leaving, seen.now()), seen.group());
+            stages.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent);
             due.addEvery();
         }
-        boolean openChanged = !seen.open().equals(before.open());
-        if (openChanged) {
-            due.addAll(stages.inquiries().waiting());
+        if (!seen.open().equals(before.open())) {
+            stages.planner().ownerships().forEachInvolving(thisNode, due::addUrgent);
+            due.addEvery();
         }
-        if (stages.inquiries().takeMoreContenders() || openChanged) {
-            stages.planner().forEachOwnedBy(thisNode, due::add);
-        }
-        stages.listener().takeConcerned().forEach(due::addUrgent);
         around.inbox().drainServices(due::add);
     }
 
@@ -345,25 +307,27 @@ public final class Announcer {
             heartbeat.changed(now);
             metrics.reconciled(around.nanoTime().getAsLong() - decided.begun());
         }
-        if (!decided.changes().isEmpty()) {
-            homecoming.claims(around.cluster().revisions().homes());
+        if (isRead) {
+            long newestHome = around.cluster().revisions().homes();
+            ownMeta.use(
+                    seen.group(),
+                    newestHome,
+                    stages.planner().takeovers(),
+                    !decided.changes().isEmpty(),
+                    now);
         }
         ownMeta.describe(
                 seen.group(),
                 speakers.rulesInUse(),
                 stages.table().size() > 0,
                 stages.planner().servicesFirst(),
-                stages.planner().absent().told(now),
+                stages.planner().standIns().gossiped(),
                 now);
         boolean listens = !seen.open().of(IpFamily.IPV4).isEmpty()
                 || seen.links().usable(IpFamily.IPV4).isEmpty();
         if (started && !withdrawn && listens) {
             // After the description: by an earlier one this node ranks last, and its stand-in would take over.
             around.gossip().open();
-        }
-        // Who leaves wins nothing by its own count, but its node would by that of a stand-in.
-        if (seen.mayTakeOver() && due.isEmpty() && !leaving) {
-            stages.planner().settles().ifPresent(homecoming::settle);
         }
         if (!due.hasUrgent() && !stages.sender().hasFirstRounds()) {
             log.flush(LINES_PER_TURN);
@@ -373,8 +337,11 @@ public final class Announcer {
             log.atRest(stages.table().addresses());
         }
         if (!saidAllDecided && started && seen.mayTakeOver() && due.isEmpty()) {
-            saidAllDecided = true;
-            log.allDecided();
+            stages.planner().started();
+            saidAllDecided = !stages.planner().ownerships().isDiscovering();
+            if (saidAllDecided) {
+                log.allDecided();
+            }
         }
         missing = whatIsMissing();
     }
@@ -386,9 +353,10 @@ public final class Announcer {
         if (seen.group().phase() == Phase.STARTING) {
             return "waiting to reach another speaker, or to confirm that there is none";
         }
-        decidedOnce |= due.isEmpty();
-        if (!decidedOnce) {
-            return "Services not processed yet: " + due;
+        if (!saidAllDecided) {
+            return due.isEmpty()
+                    ? "probing whether other nodes announce the IPs"
+                    : "Services not processed yet: " + due;
         }
         int arp = closed(IpFamily.IPV4);
         int ndp = filter.needsIpv6() ? closed(IpFamily.IPV6) : 0;
@@ -412,7 +380,7 @@ public final class Announcer {
         next = Math.min(next, Math.min(seen.retryAt(), stages.sender().nextDue()));
         next = Math.min(next, Math.min(stages.listener().nextDue(now), speakers.askAgain()));
         next = Math.min(
-                next, Math.min(stages.planner().nextDue(), stages.services().nextDue()));
+                next, Math.min(stages.planner().nextDue(now), stages.services().nextDue()));
         return Math.max(now, Math.min(next, nextAtRest));
     }
 }

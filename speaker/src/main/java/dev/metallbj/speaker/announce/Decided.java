@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.announce;
 
 import dev.metallbj.speaker.announce.hold.AddressTable.Change;
-import dev.metallbj.speaker.announce.hold.ServiceAnnouncements.Ask;
 import java.util.List;
 
 /**
@@ -10,6 +9,5 @@ import java.util.List;
  * @param isAny whether a Service was due
  * @param begun monotonic nanoseconds when the first one was looked at
  * @param changes of what is answered for and claimed
- * @param asks questions to new owners of addresses that are handed over
  */
-record Decided(boolean isAny, long begun, List<Change> changes, List<Ask> asks) {}
+record Decided(boolean isAny, long begun, List<Change> changes) {}

@@ -1,14 +1,19 @@
 package dev.metallbj.speaker.announce;
 
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.inquiry.Target;
 import dev.metallbj.speaker.packet.Claim;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inbox {
     private static final int CLAIMS = 1024;
+    private static final int MAX_OBSERVED = 16_384;
 
     private final Set<String> services = ConcurrentHashMap.newKeySet();
     private final ArrayBlockingQueue<Claim> claims = new ArrayBlockingQueue<>(CLAIMS);
     private final Set<MacAddress> testimonies = ConcurrentHashMap.newKeySet();
+    private final Map<Target, Claim> observed = new ConcurrentHashMap<>();
+    private volatile Predicate<IpAddress> urgent = _ -> true;
     private volatile boolean cluster;
     private volatile boolean news;
     private volatile @Nullable Thread loop;
@@ -58,6 +66,16 @@ public final class Inbox {
      * @return false when too many wait already
      */
     public boolean offer(Claim claim) {
+        if (claim.form().isGratuitous() && !urgent.test(claim.ip())) {
+            // A takeover between two other nodes causes thousands of claims. The latest one for each IP is enough, and
+            // it can wait for the next iteration.
+            if (observed.size() >= MAX_OBSERVED) {
+                wake();
+                return false;
+            }
+            observed.put(new Target(claim.ip(), claim.interfaceName()), claim);
+            return true;
+        }
         boolean taken = claims.offer(claim);
         wake();
         return taken;
@@ -69,6 +87,11 @@ public final class Inbox {
             testimonies.add(station);
             wake();
         }
+    }
+
+    /** Sets the IPs whose claims wake the loop. */
+    void wakeFor(Predicate<IpAddress> ips) {
+        urgent = ips;
     }
 
     /** The thread to wake from now on: the caller. */
@@ -114,6 +137,9 @@ public final class Inbox {
 
     /** Moves the claims. */
     void drainClaims(Collection<Claim> target) {
+        for (Target key : observed.keySet()) {
+            Optional.ofNullable(observed.remove(key)).ifPresent(target::add);
+        }
         claims.drainTo(target);
     }
 }

@@ -62,7 +62,7 @@ final class Publisher {
             publish(next);
             claim(decided.changes(), next, before, seen);
         }
-        stages.questions().send(decided.asks(), seen.open(), seen.now());
+        stages.questions().send(seen.now());
     }
 
     /** Publishes what is left when this speaker ends. */
@@ -75,7 +75,7 @@ final class Publisher {
             notBefore = Long.MIN_VALUE;
         }
         Validity validity = new Validity(now, notBefore, seen.closedInterface());
-        Set<IpAddress> watched = stages.listener().watched(now);
+        Set<IpAddress> watched = stages.listener().watched();
         if (!changed && filter.watches(watched)) {
             return published.get().with(validity);
         }
@@ -109,6 +109,10 @@ final class Publisher {
             stages.sender().addressChanged(change, now);
             stages.foreign().changed(change.ip(), change.before(), change.after(), seen.open(), now);
         }
+        stages.planner()
+                .ownerships()
+                .takeDefenses()
+                .forEach(ip -> stages.sender().contradict(ip, now));
         if (seen.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
             stages.sender().refresh(now);
         }

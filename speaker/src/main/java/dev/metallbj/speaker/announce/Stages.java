@@ -17,17 +17,16 @@ import dev.metallbj.speaker.announce.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
 import dev.metallbj.speaker.gossip.Gossip;
 import dev.metallbj.speaker.inquiry.Budget;
-import dev.metallbj.speaker.inquiry.Inquiries;
+import dev.metallbj.speaker.inquiry.Neighbors;
+import dev.metallbj.speaker.inquiry.Prober;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What the announcer is made of, wired in the order in which data goes through it. */
 record Stages(
-        Inquiries inquiries,
         ForeignHosts foreign,
         AnnouncementPlanner planner,
         AddressTable table,
@@ -36,6 +35,9 @@ record Stages(
         GratuitousSender sender,
         QuestionSender questions,
         ClaimListener listener) {
+    /** Turned off only by {@code make bench ONLY=wire-check}, which measures what probes add to a failover. */
+    private static final boolean PROBING = !"false".equals(System.getProperty("metallb.wireCheck"));
+
     /** Nothing is known, and nothing happens yet. */
     static Stages of(
             Settings settings,
@@ -53,22 +55,20 @@ record Stages(
             wireMetrics.tell(notice);
         };
         Budget budget = new Budget();
-        // Seeded by the name: two speakers do not ask in step.
-        Inquiries inquiries = new Inquiries(budget, new SplittableRandom(node.hashCode()));
+        Neighbors neighbors = new Neighbors(PROBING);
+        Prober prober = new Prober(neighbors, budget);
         ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
         AnnouncementPlanner planner =
-                new AnnouncementPlanner(node, cluster, inquiries, foreign, settings.standIn(), notices);
+                new AnnouncementPlanner(node, cluster, neighbors, prober, foreign, settings.standIn(), notices);
 
         AddressTable table = new AddressTable(metrics);
         ServiceAnnouncements services = new ServiceAnnouncements(cluster, planner, table, log);
 
         SpeakerMacs macs = new SpeakerMacs(neighbours);
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
-        QuestionSender questions =
-                new QuestionSender(inquiries, planner.absent(), foreign, budget, macs, sender, wireMetrics);
+        QuestionSender questions = new QuestionSender(prober, planner, foreign, budget, sender, wireMetrics);
 
-        ClaimListener listener =
-                new ClaimListener(node, gossip, cluster, macs, inquiries, foreign, planner, services, sender, notices);
-        return new Stages(inquiries, foreign, planner, table, services, macs, sender, questions, listener);
+        ClaimListener listener = new ClaimListener(node, gossip, cluster, macs, foreign, planner, services, notices);
+        return new Stages(foreign, planner, table, services, macs, sender, questions, listener);
     }
 }

@@ -18,6 +18,8 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.announce.decide.ClusterView;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.announce.decide.OpenInterfaces;
 import dev.metallbj.speaker.announce.hold.AddressTable.Change;
 import dev.metallbj.speaker.announce.hold.Announcement;
@@ -121,7 +123,6 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     }
 
     private void play(Pause pause) throws InterruptedException {
-        stages.planner().follow(OPEN, true);
         stages.sender().followLinks(0);
         for (int round = 0; round < ROUNDS; round++) {
             turn(Status.ALIVE, round * 2L * ROUND_NANOS);
@@ -137,13 +138,21 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         Peer peer = new Peer(other, Optional.of(META), now, now);
         Group group = new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE);
         Members members = Members.of(group.live()).with(NODE);
-        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.SET_3), group);
+        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.SET_4), group);
         stages.macs().follow(group);
-        stages.listener().follow(group, true, now);
+        stages.planner().follow(group, OPEN, true, now);
+        if (other == Status.ALIVE) {
+            for (int i = 0; i < SERVICES; i++) {
+                IpAddress ip = IpAddress.parse("198.51.100." + i);
+                stages.listener()
+                        .hear(new Claim(ip, OTHERS_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
+            }
+        }
+        stages.listener().conclude(now);
         for (int i = 0; i < SERVICES; i++) {
             stages.services().reconcile("warm-up/" + i, now, _ -> {});
         }
-        long later = now + ROUND_NANOS / 2; // what goes to the other is let go by then
+        long later = now + ROUND_NANOS / 2;
         stages.planner().tick(later, _ -> {});
         stages.services().tick(later);
         List<Change> changes = stages.table().takeChanges();
@@ -160,10 +169,11 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     /** Gossip begins to miss the other: it is asked, and does not answer. */
     private void suspect(long now) {
         Peer peer = new Peer(Status.SUSPECT, Optional.of(META), now, now);
-        stages.listener().follow(new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE), true, now);
+        stages.planner().follow(new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
+        stages.planner().tick(now, _ -> {});
         for (int i = 0; i < QUESTIONS; i++) {
             stages.listener().conclude(now + i * QUESTION_NANOS);
-            stages.questions().send(List.of(), OPEN, now + i * QUESTION_NANOS);
+            stages.questions().send(now + i * QUESTION_NANOS);
             // Its kernel does.
             stages.listener()
                     .hear(
@@ -171,8 +181,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
                             Links.NONE,
                             now + i * QUESTION_NANOS);
         }
-        stages.planner().absent().testified(LINK.mac());
-        stages.listener().takeConcerned();
+        stages.planner().standIns().testified(LINK.mac());
     }
 
     private static Config madeUpConfig() {
@@ -215,6 +224,16 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     @Override
     public Revisions revisions() {
         return Revisions.NONE;
+    }
+
+    @Override
+    public long revision() {
+        return 0;
+    }
+
+    @Override
+    public boolean isReady(String node) {
+        return true;
     }
 
     @Override

@@ -96,7 +96,7 @@ public final class AddressProbes {
                         && round.nextDue() <= now
                         && budget.take(target.interfaceName(), 1, Purpose.STANDBY, now)
                         && round.takeQuestion(now)) {
-                    questions.add(new Question(target, List.of()));
+                    questions.add(new Question(target, List.of(), Purpose.BACKGROUND));
                 }
             });
         }
@@ -112,9 +112,9 @@ public final class AddressProbes {
         });
     }
 
-    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Inquiries#NEVER} = never. */
+    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Prober#NEVER} = never. */
     public long nextDue(long now) {
-        long next = Inquiries.NEVER;
+        long next = Prober.NEVER;
         for (Probe probe : probes.values()) {
             if (!probe.isOver) {
                 next = Math.min(next, probe.endsAt);

@@ -64,12 +64,4 @@ public final class Budget {
         bucket.frames -= frames;
         return true;
     }
-
-    /** Frames that were taken and not sent. */
-    void giveBack(String interfaceName, int frames) {
-        Bucket bucket = buckets.get(interfaceName);
-        if (bucket != null) {
-            bucket.frames = Math.min(BURST, bucket.frames + frames);
-        }
-    }
 }

@@ -144,12 +144,12 @@ public final class Conflicts {
 
     private static boolean add(Target target, Budget budget, long now, List<Question> questions) {
         return budget.take(target.interfaceName(), 1, Purpose.BACKGROUND, now)
-                && questions.add(new Question(target, List.of()));
+                && questions.add(new Question(target, List.of(), Purpose.BACKGROUND));
     }
 
-    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Inquiries#NEVER} = never. */
+    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Prober#NEVER} = never. */
     public long nextDue(long now) {
-        long next = Inquiries.NEVER;
+        long next = Prober.NEVER;
         for (long due : probes.values()) {
             next = Math.max(due, now + BUDGET_PAUSE); // the first is the earliest
             break;

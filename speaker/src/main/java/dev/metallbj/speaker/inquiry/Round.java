@@ -3,67 +3,93 @@ package dev.metallbj.speaker.inquiry;
 import java.time.Duration;
 
 /**
- * Three questions within 150 ms. Silence is what is left when an answer would have been here: whoever comes late to look, because the CPU was
- * away, gives those that read the frames a moment before he believes in it.
+ * One series of probes for one IP. A round that is not ended by a reply ends in silence. Times are monotonic
+ * nanoseconds.
  */
 public final class Round {
-    static final int QUESTIONS = 3;
-    static final long LENGTH = Duration.ofMillis(150).toNanos();
+    /** How many probes a round has, and how far apart they are. */
+    enum Pace {
+        /** For a host that is not expected to reply. */
+        SINGLE(1, 100),
+        /** For a speaker that gossip suspects too. Clients are waiting for the result. */
+        FAST(3, 50),
+        /** For a speaker that gossip considers alive. With 20% loss, fewer than one in a million rounds is silent. */
+        PATIENT(14, 100);
 
-    private static final long PAUSE = Duration.ofMillis(50).toNanos();
-    private static final long LAST_ANSWER = Duration.ofMillis(40).toNanos();
-    private static final long LATE = Duration.ofMillis(15).toNanos();
-    private static final long MOMENT = Duration.ofMillis(10).toNanos();
+        private final int probes;
+        private final long interval;
 
-    private final long began;
-    private int asked;
-    private long askedAt;
-    private long overAt;
-    private boolean momentGiven;
+        Pace(int probes, int intervalMillis) {
+            this.probes = probes;
+            this.interval = Duration.ofMillis(intervalMillis).toNanos();
+        }
+    }
 
-    /** Begins now: monotonic nanoseconds, as all times here. */
+    private static final long LATE_THRESHOLD = Duration.ofMillis(15).toNanos();
+    private static final long LATE_GRACE_PERIOD = Duration.ofMillis(10).toNanos();
+
+    private Pace pace = Pace.FAST;
+    private long startedAt;
+    private int sent;
+    private long sentAt;
+    private long delay;
+
+    /** Creates a round of three probes within 150 ms. The first probe is due at once. */
     public Round(long now) {
-        began = now;
+        startedAt = now;
     }
 
-    long began() {
-        return began;
+    /** Changes the pace. Probes that were already sent count towards it. */
+    void setPace(Pace pace) {
+        this.pace = pace;
     }
 
-    /** How many questions are still to come. */
-    int left() {
-        return QUESTIONS - asked;
+    /** Returns when the first probe was sent. */
+    long startedAt() {
+        return startedAt;
     }
 
-    /** Whether a question goes out now. */
+    int probesSent() {
+        return sent;
+    }
+
+    boolean isProbeDue(long now) {
+        return sent < pace.probes && now >= nextDue();
+    }
+
+    /** Returns whether a probe is due, and if so, counts it as sent. */
     public boolean takeQuestion(long now) {
-        if (asked == QUESTIONS || asked > 0 && now - askedAt < PAUSE) {
+        if (!isProbeDue(now)) {
             return false;
         }
-        asked++;
-        askedAt = now;
-        overAt = Math.max(began + LENGTH, now + LAST_ANSWER);
+        startedAt = sent == 0 ? now : startedAt;
+        sent++;
+        sentAt = now;
+        delay = 0;
         return true;
     }
 
-    /** Whether it has been silent to the end. */
+    /** Adds one more probe to a round that is over, after the given time. */
+    void extend(long nanos) {
+        sent = pace.probes - 1;
+        delay = nanos;
+    }
+
+    /** Returns whether the last probe has timed out. */
     public boolean isOver(long now) {
-        if (asked < QUESTIONS || now < overAt) {
+        if (sent < pace.probes || now < nextDue()) {
             return false;
         }
-        if (now - overAt > LATE && !momentGiven) {
-            momentGiven = true;
-            overAt = now + MOMENT;
+        if (delay == 0 && now - nextDue() > LATE_THRESHOLD) {
+            // This thread had no CPU, so the capture thread may not have read a waiting reply either.
+            delay = now - nextDue() + LATE_GRACE_PERIOD;
             return false;
         }
         return true;
     }
 
-    /** When one of the above becomes true. */
+    /** Returns when the next probe is due, or when the last one times out. */
     public long nextDue() {
-        if (asked == 0) {
-            return began;
-        }
-        return asked < QUESTIONS ? askedAt + PAUSE : overAt;
+        return sent == 0 ? startedAt : sentAt + pace.interval + delay;
     }
 }

@@ -20,6 +20,8 @@ import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.speaker.announce.Inbox;
 import dev.metallbj.speaker.announce.decide.ClusterView;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -103,8 +105,14 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
             configListener.accept(meaning);
             follower.ifPresent(ClusterFollower::clusterChanged);
         });
-        informers.add(Selection.everywhere(Node.class), counted(metrics, nodes::accept));
-        informers.add(Selection.everywhere(EndpointSlice.class), counted(metrics, endpoints::accept));
+        informers.add(Selection.everywhere(Node.class), counted(metrics, change -> {
+            revisions.observe(change);
+            nodes.accept(change);
+        }));
+        informers.add(Selection.everywhere(EndpointSlice.class), counted(metrics, change -> {
+            revisions.observe(change);
+            endpoints.accept(change);
+        }));
         this.services = informers.add(
                 Selection.everywhere(Service.class), Service::keepForAnnouncing, counted(metrics, change -> {
                     revisions.accept(change);
@@ -266,6 +274,21 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     @Override
     public Collection<NodeView> nodes() {
         return nodes.all();
+    }
+
+    @Override
+    public long revision() {
+        return revisions.newest();
+    }
+
+    @Override
+    public boolean isReady(String node) {
+        return nodes.isUp(node);
+    }
+
+    @Override
+    public void node(String reason, String message) {
+        warnNode(reason, message);
     }
 
     @Override

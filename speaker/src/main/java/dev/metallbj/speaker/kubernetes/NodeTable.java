@@ -64,6 +64,7 @@ final class NodeTable {
     void accept(Change<Node> change) {
         NodeView before;
         NodeView after = null;
+        boolean wasUp = isUp(change.key());
         if (change.kind() == Change.Kind.DELETED) {
             before = nodes.remove(change.key());
             down.remove(change.key());
@@ -82,7 +83,7 @@ final class NodeTable {
         boolean isReadyNow =
                 !hasBeenReady && change.key().equals(own) && change.object().isTrue("Ready");
         hasBeenReady |= isReadyNow;
-        if (isReadyNow || before == null || !before.equals(after)) {
+        if (isReadyNow || wasUp != isUp(change.key()) || before == null || !before.equals(after)) {
             onChange.run();
         }
     }

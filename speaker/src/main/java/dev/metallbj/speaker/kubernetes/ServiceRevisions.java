@@ -4,10 +4,39 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** How far the Services have been read. Written by the client's callback thread, read by any. */
 final class ServiceRevisions {
     private volatile Revisions read = Revisions.NONE;
+
+    private volatile long newest;
+
+    /** Returns the highest resourceVersion of all objects that were passed to this class. */
+    long newest() {
+        return newest;
+    }
+
+    /** Records a change of a Node or an EndpointSlice. */
+    void observe(Change<? extends HasMetadata> change) {
+        observe(
+                revision(change.object()),
+                change.before().map(ServiceRevisions::revision).orElse(0L));
+    }
+
+    // An object whose resourceVersion goes backwards shows that etcd was restored.
+    private synchronized void observe(long revision, long previous) {
+        newest = revision < previous ? revision : Math.max(newest, revision);
+    }
+
+    private static long revision(HasMetadata object) {
+        String version = object.getMetadata().getResourceVersion();
+        try {
+            return version == null ? 0 : Long.parseLong(version);
+        } catch (NumberFormatException e) {
+            return 0; // The API does not promise numbers.
+        }
+    }
 
     Revisions read() {
         return read;
@@ -17,6 +46,7 @@ final class ServiceRevisions {
     void accept(Change<Service> change) {
         Service service = change.object();
         long revision = service.revision();
+        observe(revision, change.before().map(Service::revision).orElse(0L));
         if (change.kind() == Change.Kind.DELETED) {
             return; // as it was last
         }

@@ -45,7 +45,11 @@ public final class ArpResponder implements Responder {
         int sender = ArpView.senderIp(frame);
         return (operation == ArpView.REQUEST || operation == ArpView.REPLY)
                 && sender != 0
-                && (announced.watches(sender) || Claim.isPassageTest(frame));
+                && (announced.watches(sender) || ArpView.isGratuitous(frame) || isProbeReply(frame));
+    }
+
+    private static boolean isProbeReply(byte[] frame) {
+        return ArpView.operation(frame) == ArpView.REPLY && ArpView.targetIp(frame) == 0;
     }
 
     @Override
@@ -67,6 +71,11 @@ public final class ArpResponder implements Responder {
         }
         if (ArpView.isGratuitous(frame)) {
             return Verdict.GRATUITOUS;
+        }
+        if (destination == mac
+                && ArpView.senderIp(frame) == 0
+                && ArpView.targetIp(frame) == LivenessProbe.TARGET.v4Bits()) {
+            return Verdict.ANSWER;
         }
         Presence presence = announced.presence(ArpView.targetIp(frame), interfaceName);
         return switch (presence) {

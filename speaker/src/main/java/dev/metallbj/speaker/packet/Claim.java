@@ -75,7 +75,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
     }
 
     /** Whether a frame that is {@link ArpFormat#VALID} or {@link NdpFormat#VALID} is a {@link Form#PASSAGE_TEST}. Allocates nothing. */
-    static boolean isPassageTest(byte[] frame) {
+    private static boolean isPassageTest(byte[] frame) {
         if (!EthernetFrame.isUnicast(frame)) {
             return false;
         }

@@ -50,10 +50,9 @@ public final class NdpResponder implements Responder {
         if (NdpFormat.of(frame, length) != NdpFormat.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
-        boolean claims = NdpView.type(frame) == NdpView.ADVERTISEMENT || NdpView.isFromNobody(frame);
-        return claims
-                && (announced.watches(NdpView.targetHigh(frame), NdpView.targetLow(frame))
-                        || Claim.isPassageTest(frame));
+        return NdpView.type(frame) == NdpView.ADVERTISEMENT
+                || NdpView.isFromNobody(frame)
+                        && announced.watches(NdpView.targetHigh(frame), NdpView.targetLow(frame));
     }
 
     @Override

@@ -12,6 +12,10 @@ public record News(String node, Kind kind) {
         BEGUN("standIn"),
         /** Its speaker is back. */
         RETURNED("speakerReturned"),
+        /** Kubernetes reports its Node as NotReady. */
+        NOT_READY("nodeNotReady"),
+        /** Its IPs have moved for another reason, such as a cordon. */
+        MOVED("ipsMoved"),
         /** Its kernel does not answer any more. */
         SILENT("nodeSilent"),
         /** Its speaker has been away for too long, or has died too often. */

@@ -1,26 +1,25 @@
 package dev.metallbj.speaker.standin;
 
-import dev.metallbj.speaker.inquiry.Target;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** Where other nodes and their speakers are, as this node sees it. */
+/** Describes where other nodes are attached, as seen from this node's interfaces. */
 public interface Places {
-    /** Where the kernel of a node can be asked: the node's own addresses, each on an interface that is in its network. */
-    List<Target> targets(String node);
-
-    /** The hardware addresses of a node, by the interface of this node that is in the same segment; as its speaker has said. */
+    /** Returns the node's MAC addresses, by the interface of this node that is on the same segment. */
     Map<String, MacAddress> macs(String node);
 
-    /** Live speakers in the segment of an interface, a few of them: they can say whether a frame has come. */
+    /** Returns an address of the node itself for which its kernel replies on the segment of the interface. */
+    Optional<IpAddress> address(String node, String interfaceName);
+
+    /** Returns a few live speakers on the segment of the interface. They can confirm that a frame has arrived. */
     List<MacAddress> witnesses(String interfaceName);
 
-    /** Something to try an interface with; empty when no other speaker is known to have an address there. */
+    /** Returns a frame for the anti-spoofing check; empty if no other speaker announces an IP on the interface. */
     Optional<PassageTest> sample(String interfaceName);
 
-    /** The names of all nodes. */
-    Set<String> nodes();
+    /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
+    boolean isReady(String node);
 }

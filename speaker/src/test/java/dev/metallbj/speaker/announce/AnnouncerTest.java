@@ -12,6 +12,7 @@ import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.Links;
 import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.packet.ArpPacket;
+import dev.metallbj.speaker.packet.LivenessProbe;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -178,7 +179,7 @@ class AnnouncerTest {
         bench.cluster.config = Config.EMPTY;
         bench.clusterChanged();
         assertTrue(bench.announces(WEB_IP));
-        assertEquals("[" + WEB_IP + "/32]", bench.watched.toString());
+        assertEquals("[" + WEB_IP + "/32, " + LivenessProbe.TARGET + "/32]", bench.watched.toString());
 
         // A new Service there has never been placed, and nobody announces it.
         bench.cluster.service("late", OTHER_IP);

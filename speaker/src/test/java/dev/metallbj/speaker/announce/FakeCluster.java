@@ -11,6 +11,8 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.speaker.announce.decide.ClusterView;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,6 +62,16 @@ public class FakeCluster implements ClusterView {
     @Override
     public Revisions revisions() {
         return revisions;
+    }
+
+    @Override
+    public long revision() {
+        return revisions().services();
+    }
+
+    @Override
+    public boolean isReady(String node) {
+        return true;
     }
 
     @Override

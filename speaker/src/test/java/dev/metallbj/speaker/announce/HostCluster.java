@@ -4,6 +4,8 @@ import dev.metallbj.config.Config;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +33,16 @@ final class HostCluster extends FakeCluster {
 
     boolean reads() {
         return old.isEmpty();
+    }
+
+    @Override
+    public long revision() {
+        return revisions().services();
+    }
+
+    @Override
+    public boolean isReady(String node) {
+        return true;
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.packet.ArpPacket;
 import dev.metallbj.speaker.packet.ArpView;
 import dev.metallbj.speaker.packet.Claim;
+import dev.metallbj.speaker.packet.LivenessProbe;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -503,7 +504,8 @@ final class MadeUpSegment {
                 false,
                 Set.of(),
                 new Homes(Homes.UNDECIDED, false, host.seen.revisions().homes()),
-                Absence.NOTHING)));
+                Absence.NOTHING,
+                MemberMeta.Takeovers.NONE)));
     }
 
     private void status(Host host, int j, Status status) {
@@ -562,7 +564,9 @@ final class MadeUpSegment {
             return;
         }
         if (isProbe) {
-            if (answers(host.number, packet.targetIp().toString())) {
+            boolean isLivenessProbe =
+                    packet.targetIp().equals(LivenessProbe.TARGET) && host.newestRules >= 4 && host.bench.mayAnswer();
+            if (isLivenessProbe || answers(host.number, packet.targetIp().toString())) {
                 long mac = host.bench.published.get().mac(packet.targetIp(), "eth0", host.mac.bits());
                 answer(host, packet, new MacAddress(mac));
             }
@@ -573,7 +577,7 @@ final class MadeUpSegment {
                 && packet.senderIp().equals(packet.targetIp())) {
             host.bench.inbox.offer(
                     new Claim(packet.senderIp(), packet.senderMac(), packet.source(), Claim.Form.PASSAGE_TEST, "eth0"));
-        } else if (host.bench.published.get().watches(packet.senderIp().v4Bits())) {
+        } else {
             boolean gratuitous = packet.senderIp().equals(packet.targetIp());
             Claim.Form form = packet.operation() == ArpView.REQUEST
                     ? Claim.Form.GRATUITOUS_REQUEST

@@ -119,7 +119,9 @@ class SegmentHistoryTest {
 
     @Test
     void aNodeThatStartsTakesNothingBeforeItIsReadyAndKeepsItAfterwards() {
-        MadeUpSegment segment = segment(9);
+        // Under rule set 2, IPs return to their node, so the test can see when the node starts to count.
+        MadeUpSegment segment = new MadeUpSegment(SPEAKERS, 9, 2);
+        addServices(segment, ADDRESSES);
         run(segment, 5_000);
         int before = answeredBy(segment, 1);
         assertTrue(before > 0);

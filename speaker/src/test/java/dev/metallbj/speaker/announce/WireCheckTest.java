@@ -286,8 +286,7 @@ class WireCheckTest {
         String ip = packet.targetIp().toString();
         if (packet.destination().equals(FakeGossip.mac(2))
                 && answeredFor.contains(ip)
-                && answeredOn.contains(interfaceName)
-                && bench.published.get().watches(packet.targetIp().v4Bits())) {
+                && answeredOn.contains(interfaceName)) {
             bench.inbox.offer(new Claim(packet.targetIp(), FakeGossip.mac(2), Claim.Form.REPLY, interfaceName));
         }
     }

@@ -24,7 +24,7 @@ class ConflictsTest {
         conflicts.announced(TARGET, 0);
         conflicts.withdrawn(TARGET);
         assertEquals(List.of(), conflicts.collect(budget, Conflicts.FIRST_PROBE));
-        assertEquals(Inquiries.NEVER, conflicts.nextDue(0));
+        assertEquals(Prober.NEVER, conflicts.nextDue(0));
     }
 
     @Test
@@ -33,7 +33,9 @@ class ConflictsTest {
         long now = 0;
         for (int i = 0; i < 10; i++) {
             now += Conflicts.AGAIN;
-            assertEquals(List.of(new Question(TARGET, List.of())), conflicts.collect(budget, now));
+            assertEquals(
+                    List.of(new Question(TARGET, List.of(), Budget.Purpose.BACKGROUND)),
+                    conflicts.collect(budget, now));
             assertFalse(conflicts.claimed(TARGET, MAC, now), "said already");
             assertEquals(Set.of(), conflicts.conclude(now));
         }

@@ -46,7 +46,7 @@ class NodeTableTest {
         assertEquals(1, changes.get(), "the speaker has to be woken");
         acceptNode("node-1", "'conditions': [{'type': 'Ready', 'status': 'Unknown'}]");
         assertTrue(table.hasBeenReady());
-        assertEquals(1, changes.get());
+        assertEquals(2, changes.get(), "NotReady ends a stand-in");
     }
 
     @Test

@@ -62,7 +62,8 @@ final class NdpFuzzTest {
                 assertEquals(
                         isClaim(packet)
                                 && !packet.source().equals(NODE)
-                                && (packet.target().equals(OURS) || isPassageTest(packet)),
+                                && (packet.target().equals(OURS)
+                                        || packet.message() instanceof Message.Advertisement),
                         claimed,
                         packet::toString);
                 claim.ifPresent(one -> assertEquals(packet.target(), one.ip()));
@@ -75,15 +76,6 @@ final class NdpFuzzTest {
 
     private static boolean isClaim(NdpPacket packet) {
         return packet.message() instanceof Message.Advertisement || isFromNobody(packet);
-    }
-
-    private static boolean isPassageTest(NdpPacket packet) {
-        return !packet.destination().isGroup()
-                && packet.message() instanceof Message.Advertisement advertisement
-                && !advertisement.solicited()
-                && packet.targetLinkLayer()
-                        .filter(mac -> !mac.equals(packet.source()))
-                        .isPresent();
     }
 
     private static boolean isFromNobody(NdpPacket packet) {

@@ -98,7 +98,9 @@ final class NdpResponderTest {
         byte[] solicited = advertisement(true, Optional.empty());
         assertTrue(responder.isForeignClaim(unsolicited, unsolicited.length, announced));
         assertTrue(responder.isForeignClaim(solicited, solicited.length, announced));
-        assertFalse(responder.isForeignClaim(unsolicited, unsolicited.length, Announced.on("2001:db8::1")));
+        assertTrue(
+                responder.isForeignClaim(unsolicited, unsolicited.length, Announced.on("2001:db8::1")),
+                "shows which node has an IP that this one does not announce");
         assertEquals(
                 Optional.of(claim(HOST, Form.UNSOLICITED_ADVERTISEMENT)),
                 Claim.read(unsolicited, unsolicited.length, "eth0"));

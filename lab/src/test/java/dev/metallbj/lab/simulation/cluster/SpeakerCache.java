@@ -89,10 +89,12 @@ final class SpeakerCache implements ClusterView {
         }
     }
 
+    @Override
     public long revision() {
         return state.revision();
     }
 
+    @Override
     public boolean isReady(String name) {
         return state.readyNodes().contains(name);
     }

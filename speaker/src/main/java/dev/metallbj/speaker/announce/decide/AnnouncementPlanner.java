@@ -1,497 +1,491 @@
 package dev.metallbj.speaker.announce.decide;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.Placement;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.announce.decide.AnnouncementPlan.Announce;
-import dev.metallbj.speaker.announce.decide.AnnouncementPlan.HandOver;
-import dev.metallbj.speaker.announce.decide.AnnouncementPlan.Manner;
 import dev.metallbj.speaker.announce.decide.AnnouncementPlan.Unable;
 import dev.metallbj.speaker.announce.decide.AnnouncementPlan.Withdraw;
 import dev.metallbj.speaker.announce.decide.Origin.Cause;
 import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.inquiry.Inquiries;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.standin.AbsentNodes;
+import dev.metallbj.speaker.inquiry.Neighbors;
+import dev.metallbj.speaker.inquiry.Prober;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.standin.StandIn;
+import dev.metallbj.speaker.standin.StandIns;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Decides about one Service at a time. Its addresses are this node's when the election says so, one of the interfaces is open, and this speaker may
- * take over. Owned by the announcer's loop thread.
+ * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and turns
+ * their states into a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class AnnouncementPlanner {
     private final String node;
-    private final ClusterView cluster;
-    private final Consumer<Notice> notices;
+    private final PlanningContext context;
     private final Elections elections;
-    private final HomeRules homes;
-    private final NewEndpoints newEndpoints = new NewEndpoints();
-    private final Standby standby;
-    private final Deputies deputies;
-    private final AbsentNodes absent;
+    private final OwnershipTable table;
     private final NodePlaces places;
+    private final MoveTracker moves;
     private final ForeignHosts foreign;
     private final UnannouncedServices unannounced;
-    private final Map<String, ServiceState> states = new HashMap<>();
-    private final SharedAddresses sharers = new SharedAddresses();
-    private final ServicesFirst servicesFirst = new ServicesFirst(sharers);
+    private final NewEndpoints newEndpoints = new NewEndpoints();
+    private final ServicesFirst servicesFirst;
+
+    /** The Services that this node took over from a failed node, and whose home it is not yet. */
+    private final Set<String> takenOver = new HashSet<>();
+
     private NodeSnapshot nodes = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
-    private Group group = Group.OFF;
-    private OpenInterfaces open = OpenInterfaces.NONE;
-    private boolean mayTakeOver = true;
-    private boolean leaving;
-    private boolean replaced;
-    private boolean successionsChanged;
+    private Set<String> watched = Set.of();
+    private boolean watchedChanged;
+    private boolean started;
 
     /**
-     * Nothing is known yet.
-     *
-     * @param standIn how long the speaker of a node that lives is stood in for; zero = never
-     * @param notices gets what is worth telling, before the plan that it belongs to
+     * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
+     * @param notices receives what is worth a log line, an Event or a metric
      */
     public AnnouncementPlanner(
             String node,
             ClusterView cluster,
-            Inquiries inquiries,
+            Neighbors neighbors,
+            Prober prober,
             ForeignHosts foreign,
             Duration standIn,
             Consumer<Notice> notices) {
         this.node = node;
-        this.cluster = cluster;
-        this.notices = notices;
-        this.elections = new Elections(cluster);
-        this.homes = new HomeRules(node, cluster, inquiries, elections);
-        this.standby = new Standby(node, inquiries, elections, notices);
-        this.places = new NodePlaces(states, nodes);
-        this.absent = new AbsentNodes(node, standIn, places);
-        this.deputies = new Deputies(absent, inquiries, elections);
+        this.places = new NodePlaces(cluster, neighbors, this::services);
+        this.context = new PlanningContext(
+                node, cluster, neighbors, prober, new StandIns(standIn, places, neighbors), notices);
+        this.elections = context.elections;
+        this.table = new OwnershipTable(context, this::situation);
+        this.moves = new MoveTracker(context);
         this.foreign = foreign;
         this.unannounced = new UnannouncedServices(node, notices);
+        this.servicesFirst = new ServicesFirst(table.sharers);
     }
 
-    /** Who may be elected, from the next decision on, and the group of that moment. */
-    public void follow(NodeSnapshot present, Group of) {
-        servicesFirst.follow(present.addressesOfNodes(), of);
-        elections.follow(present.withServicesFirst(servicesFirst.all()));
-        homes.follow(of);
-        homes.nodesChanged();
-        nodes = present;
-        group = of;
-        places.follow(present, of);
-        absent.nodesChanged();
-        unannounced.follow(of, present.members());
+    private Collection<ServiceState> services() {
+        return table.services.values();
+    }
+
+    /** Uses these nodes and members from the next evaluation on. */
+    public void follow(NodeSnapshot current, Group group) {
+        nodes = current;
+        servicesFirst.follow(current.addressesOfNodes(), group);
+        elections.follow(current.withServicesFirst(servicesFirst.all()));
+        places.follow(current);
+        context.follow(group);
+        unannounced.follow(group, current.members());
+        foreign.lookAt(current.rules().wireCheck() && group.phase() != Group.Phase.OFF);
     }
 
     /**
-     * What this node can do, from the next decision on.
+     * Applies the current group and interfaces. Call it at the start of each loop iteration.
      *
-     * @param may whether addresses may be taken over; while not, nothing moves to this node or away from it, except by a claim
+     * @param mayTakeOver false while this speaker is joining the group
      */
-    public void follow(OpenInterfaces present, boolean may) {
-        open = present;
-        places.follow(present);
-        mayTakeOver = may;
+    public void follow(Group group, OpenInterfaces open, boolean mayTakeOver, long now) {
+        if (mayTakeOver && !context.mayTakeOver) {
+            context.prober.restart();
+        }
+        context.mayTakeOver = mayTakeOver;
+        Group before = context.group;
+        if (!group.equals(before) || !open.equals(context.open)) {
+            context.open = open;
+            context.neighbors.follow(group);
+            context.follow(group);
+            places.follow(group, open);
+            context.standIns.follow(before, group, places.links(), watched, now);
+        }
+    }
+
+    /** Records that every Service has been evaluated once. A Service that appears later has no previous owner. */
+    public void started() {
+        started = true;
+    }
+
+    /** Restarts all probes, after this process was paused. */
+    public void resumed(long now) {
+        context.prober.restart();
+        context.standIns.restart(now);
     }
 
     /**
-     * From the next decision on this node hands over what it has.
+     * Hands over all IPs from the next evaluation on.
      *
-     * @param isReplaced whether another speaker follows on this node: then the others answer in its name
+     * @param isReplaced whether another speaker will follow on this node, so that the others should stand in
      */
     public void leave(boolean isReplaced) {
-        leaving = true;
-        replaced = isReplaced;
+        context.leaving = true;
+        context.replaced = isReplaced;
     }
 
-    /** All interfaces on which addresses can be answered for, of whatever family. */
-    public Set<Link> links() {
-        return places.links();
+    /** Returns whether this node keeps its Services while its speaker is replaced. */
+    public boolean isReplaced() {
+        return context.replaced;
     }
 
-    /** The nodes that live without a speaker. */
-    public AbsentNodes absent() {
-        return absent;
+    public OwnershipTable ownerships() {
+        return table;
     }
 
-    public HomeRules homes() {
-        return homes;
+    public StandIns standIns() {
+        return context.standIns;
     }
 
-    public boolean mayTakeOver() {
-        return mayTakeOver;
-    }
-
-    /** The rules of the last decision. */
     public RuleSet rules() {
         return elections.rules();
     }
 
-    /** Whether gossip holds the speaker of another node for live. */
-    public boolean isLive(String other) {
-        Peer peer = group.peers().get(other);
-        return peer != null && peer.isLive();
+    /** Returns what this speaker gossips about its takeovers. */
+    public MemberMeta.Takeovers takeovers() {
+        return new MemberMeta.Takeovers(!takenOver.isEmpty(), context.contestRevision);
     }
 
-    /** Addresses of Nodes that Services had before, as this speaker knows it: the digests that the others are told. */
+    /** Returns the digests of the Node addresses that a Service had first. */
     public Set<Integer> servicesFirst() {
         return servicesFirst.known();
     }
 
-    /** Every Service that was decided and is not gone. */
-    public void forEachKnown(Consumer<String> reader) {
-        states.keySet().forEach(reader);
-    }
-
-    /** Every Service whose owner was one of these nodes when it was decided. */
-    public void forEachOwnedBy(Set<String> nodes, Consumer<String> reader) {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        states.forEach((service, known) -> {
-            if (nodes.contains(known.winner)) {
-                reader.accept(service);
-            }
-        });
-    }
-
-    /** See {@link HomeRules#settles}. */
-    public OptionalLong settles() {
-        return homes.settles(states.size());
-    }
-
-    /** Gossip begins to miss a node: some of its addresses of which this node is the successor are asked for. */
-    public void sample(String missed, long now) {
-        List<String> services = new ArrayList<>();
-        states.forEach((service, known) -> {
-            if (known.winner.equals(missed) && known.successor.equals(node)) {
-                services.add(service);
-            }
-        });
-        standby.sample(missed, services, states, cluster, open, now);
-        if (!services.isEmpty() && elections.rules().standsIn()) {
-            absent.expect(missed, now);
-        }
-    }
-
-    /** The nodes from which this one would take over something; empty optional when that cannot have changed since the last call. */
+    /** Returns the speakers from which this one would take over an IP, if they may have changed since the last call. */
     public Optional<Set<String>> takeSuccessions() {
-        if (!successionsChanged) {
+        if (!watchedChanged) {
             return Optional.empty();
         }
-        successionsChanged = false;
-        Set<String> nodes = new HashSet<>();
-        for (ServiceState known : states.values()) {
-            if (known.successor.equals(node)) {
-                nodes.add(known.winner);
+        watchedChanged = false;
+        watched = services().stream()
+                .map(service -> service.watched)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        return Optional.of(watched);
+    }
+
+    /**
+     * Discards a Service that no longer has an IP.
+     *
+     * @param again receives the other Services that have to be evaluated again as a result
+     */
+    public void forget(String name, Consumer<String> again) {
+        ServiceState service = table.services.remove(name);
+        table.sharers.remove(name).forEach(again);
+        followNodeAddresses();
+        unannounced.close(name);
+        if (service != null) {
+            table.replace(service, List.of());
+            context.standIns.release(name, Ownership.NOBODY);
+            foreign.release(name);
+            newEndpoints.forget(name);
+            takenOver.remove(name);
+            watchedChanged |= !service.watched.isEmpty();
+        }
+    }
+
+    /**
+     * Evaluates a Service.
+     *
+     * @param name the Service's namespace/name
+     * @param current what this node replies for now
+     * @param again receives the other Services that have to be evaluated again as a result
+     */
+    public AnnouncementPlan plan(String name, ServiceView latest, Coverage current, long now, Consumer<String> again) {
+        ServiceView view = settled(name, latest, now);
+        ServiceState service = table.services.computeIfAbsent(name, _ -> elections.newState(name, view));
+        List<IpAddress> previousIps = service.placedIps;
+        elections.prepare(service, view);
+        table.sharers.put(name, view.ips()).forEach(again);
+        servicesFirst.follow(view.ips());
+        followNodeAddresses();
+
+        Situation situation = new Situation(context, service, view, now);
+        String previousWinner = service.winner;
+        service.winner = situation.decision().winnerIfAny().orElse(Ownership.NOBODY);
+        service.isCandidate = situation.ranking().contains(node);
+        if (!view.home().equals(service.home)) {
+            service.homeRequested = !previousIps.isEmpty()
+                    && view.home()
+                            .filter(home -> home.name().equals(service.winner))
+                            .isPresent();
+            service.home = view.home();
+        }
+        Interfaces allowed = elections.interfaces(service, view, node);
+        allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
+
+        boolean announceable = !(situation.decision() instanceof Decision.Nobody nobody)
+                || nobody.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
+        // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
+        List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
+        service.wasAnnounceable = !(situation.decision() instanceof Decision.Nobody none)
+                || none.reason() == Decision.Reason.NO_CANDIDATE;
+        table.replace(
+                service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
+        if (context.mayTakeOver) {
+            table.step(service, situation);
+            context.standIns.release(name, situation.requestedStandIn());
+            reportIfUnannounced(service, view, situation.decision(), now);
+        }
+        AnnouncementPlan plan = toPlan(service, situation, view, allowed, current);
+        service.homeRequested &= !context.mayTakeOver;
+        updateWatched(service, situation);
+        Coverage planned = plan instanceof Announce announce ? announce.coverage() : Coverage.NOTHING;
+        if (!service.winner.equals(previousWinner) || !planned.equals(current)) {
+            table.sharers.of(name).forEach(again);
+        }
+        return plan;
+    }
+
+    private ServiceView settled(String name, ServiceView view, long now) {
+        return elections.rules().readyEndpointsFirst() ? newEndpoints.settled(name, view, now) : view;
+    }
+
+    private Optional<Situation> situation(ServiceState service, long now) {
+        if (context.cluster.service(service.name) instanceof ClusterView.Lookup.Present(ServiceView view)
+                && view.ips().equals(service.placedIps)) {
+            return Optional.of(new Situation(context, service, settled(service.name, view, now), now));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns one state machine for each IP and usable interface, and reuses the existing ones.
+     *
+     * @param knownIps the IPs that another node may already announce
+     */
+    private List<Ownership> ownerships(
+            ServiceState service,
+            Situation situation,
+            ServiceView view,
+            Interfaces allowed,
+            Coverage current,
+            List<IpAddress> knownIps) {
+        List<Ownership> ownerships = new ArrayList<>(service.ownerships.size());
+        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
+            if (!decider(service, ip).equals(service) || elections.isOfAnotherNode(ip, node)) {
+                continue;
+            }
+            List<Ownership> existing = service.ownerships(ip);
+            for (String interfaceName : context.open.names(ip.family(), allowed)) {
+                ownerships.add(existing.stream()
+                        .filter(ownership -> ownership.interfaceName.equals(interfaceName))
+                        .findFirst()
+                        .orElseGet(() -> {
+                            boolean isNew = started
+                                    && !knownIps.contains(ip)
+                                    && table.sharers.inOrder(ip).size() == 1;
+                            Ownership created = new Ownership(
+                                    ip,
+                                    interfaceName,
+                                    isNew ? situation.ownerOfNewIp(interfaceName) : Ownership.UNKNOWN);
+                            if (existing.isEmpty() && current.of(ip).contains(interfaceName)) {
+                                created.inherit(
+                                        situation,
+                                        current.standIn().map(StandIn::node).orElse(node));
+                            }
+                            return created;
+                        }));
             }
         }
-        return Optional.of(nodes);
+        return ownerships;
     }
 
-    /**
-     * The Service has no address any more.
-     *
-     * @param again gets the names of other Services that have to be decided anew because of this one
-     */
-    public void forget(String service, long now, Consumer<String> again) {
-        ServiceState known = states.remove(service);
-        sharers.remove(service).forEach(again);
-        followAddresses();
-        unannounced.close(service);
-        if (known != null) {
-            standby.release(service, now);
-            deputies.release(service);
-            foreign.release(service);
-            homes.forget(service);
-            newEndpoints.forget(service);
-            successionsChanged |= !known.successor.isEmpty();
+    /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
+    private ServiceState decider(ServiceState service, IpAddress ip) {
+        for (String name : elections.rules().firstServiceDecides() ? table.sharers.inOrder(ip) : List.<String>of()) {
+            ServiceState sharer = table.services.get(name);
+            if (sharer != null && (sharer.equals(service) || !sharer.winner.isEmpty())) {
+                return sharer;
+            }
+        }
+        return service;
+    }
+
+    private AnnouncementPlan toPlan(
+            ServiceState service, Situation situation, ServiceView view, Interfaces allowed, Coverage current) {
+        List<Ownership> all = new ArrayList<>();
+        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
+            ServiceState decider = decider(service, ip);
+            if (decider.equals(service) || service.isCandidate && context.open.hasAny(ip.family(), allowed)) {
+                all.addAll(decider.ownerships(ip));
+            }
+        }
+        List<Ownership> held = all.stream().filter(Ownership::isHeld).toList();
+        String owner = held.isEmpty() ? expectedOwner(service, all) : heldOwner(held);
+        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Cause.NEW) {
+            service.origin = Origin.HERE;
+        }
+        moves.setLeader(service, owner, situation.now());
+
+        List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
+                ? List.of()
+                : view.ips().stream()
+                        .distinct()
+                        .filter(ip -> !context.open.hasAny(ip.family(), allowed))
+                        .toList();
+        if (held.isEmpty() || !owner.equals(node)) {
+            foreign.release(service.name);
+            takenOver.remove(service.name);
+        }
+        if (held.isEmpty()) {
+            return unanswerable.containsAll(view.ips())
+                    ? new Unable(unanswerable, allowed)
+                    : new Withdraw(withdrawalReason(service, situation.decision(), all));
+        }
+        Coverage coverage = coverage(service, all, owner, allowed, situation.now());
+        if (coverage.ips().isEmpty()) {
+            return new Withdraw("addressConflict");
+        }
+        boolean away = owner.equals(node)
+                && elections.rules().homes()
+                && view.home().filter(home -> home.name().equals(node)).isEmpty();
+        updateTakenOver(service, away, current.ips().isEmpty());
+        return new Announce(
+                coverage,
+                unanswerable,
+                service.placement.map(Placement::pool).orElse(""),
+                service.origin,
+                isFromLiveNode(owner.equals(node) ? service.origin.from() : owner, view),
+                held.stream().anyMatch(ownership -> !context.prober.isCutOff(ownership.interfaceName)),
+                away);
+    }
+
+    /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */
+    private boolean isFromLiveNode(String previous, ServiceView view) {
+        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == Group.Status.DEAD;
+        return !dead && context.group.hasLive() && view.canServeFrom(previous);
+    }
+
+    private String expectedOwner(ServiceState service, List<Ownership> ownerships) {
+        String owner =
+                ownerships.isEmpty() ? service.winner : ownerships.getFirst().owner();
+        return owner.equals(node) || owner.equals(Ownership.UNKNOWN) || !context.mayTakeOver && ownerships.isEmpty()
+                ? Ownership.NOBODY
+                : owner;
+    }
+
+    /** A stand-in applies to a whole Service. If any of its IPs has been taken over, all are. */
+    private String heldOwner(List<Ownership> held) {
+        String owner = held.getFirst().owner();
+        return held.stream().allMatch(ownership -> ownership.owner().equals(owner)) ? owner : node;
+    }
+
+    private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
+        if (decision instanceof Decision.Nobody nobody) {
+            return nobody.reason().toString();
+        }
+        if (service.ownerships.isEmpty()) {
+            return ownerships.isEmpty() ? "noInterface" : "announcedForAnotherService";
+        }
+        return service.withdrawalReason;
+    }
+
+    private Coverage coverage(ServiceState service, List<Ownership> all, String owner, Interfaces allowed, long now) {
+        List<IpAddress> ips = new ArrayList<>(2);
+        Map<IpAddress, Interfaces> limits = new HashMap<>();
+        Set<IpAddress> releasing = new HashSet<>();
+        Set<String> interfaces = new HashSet<>();
+        for (IpAddress ip :
+                all.stream().map(ownership -> ownership.ip).distinct().toList()) {
+            Set<String> heldOn = new HashSet<>();
+            boolean everywhere = true;
+            boolean claimed = false;
+            for (Ownership ownership : all) {
+                if (ownership.ip.equals(ip)) {
+                    everywhere &= ownership.isHeld();
+                    claimed |= ownership.state() == Ownership.State.ANNOUNCING;
+                    if (ownership.isHeld()) {
+                        heldOn.add(ownership.interfaceName);
+                    }
+                }
+            }
+            if (heldOn.isEmpty()
+                    || owner.equals(node)
+                            && !foreign.admits(ip, service.name, service.isNew, context.open, allowed, now)) {
+                continue;
+            }
+            ips.add(ip);
+            interfaces.addAll(heldOn);
+            if (!everywhere) {
+                limits.put(ip, Interfaces.named(heldOn));
+            }
+            if (!claimed) {
+                releasing.add(ip);
+            }
+        }
+        Optional<StandIn> standIn =
+                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner, interfaces));
+        return new Coverage(
+                ips.equals(service.placedIps) ? service.placedIps : ips, allowed, limits, releasing, standIn);
+    }
+
+    private void updateTakenOver(ServiceState service, boolean away, boolean acquired) {
+        Origin origin = service.origin;
+        boolean ownerWasGone =
+                origin.cause() == Cause.FAILOVER || origin.cause() == Cause.DRAIN && !elections.isLive(origin.from());
+        if (!away) {
+            takenOver.remove(service.name);
+        } else if (ownerWasGone || acquired && !service.winner.equals(node)) {
+            takenOver.add(service.name);
         }
     }
 
-    /**
-     * Decides about the Service as it is now.
-     *
-     * @param service namespace/name
-     * @param again as in {@link #forget}
-     */
-    public AnnouncementPlan plan(
-            String service, ServiceView present, Coverage current, long now, Consumer<String> again) {
-        ServiceView view =
-                elections.rules().readyEndpointsFirst() ? newEndpoints.settled(service, present, now) : present;
-        ServiceState known = states.computeIfAbsent(service, _ -> elections.newState(view));
-        elections.prepare(known, view);
-        sharers.put(service, view.ips()).forEach(again);
-        servicesFirst.follow(view.ips());
-        followAddresses();
-        if (!current.ips().isEmpty() && current.standIn().isEmpty()) {
-            known.origin = Origin.HERE; // how it came was said
-        }
-        Optional<HomeNode> homeBefore = known.home;
-        Decision decision = homes.decide(service, known, view, now);
-        if (!mayTakeOver) {
-            return keep(current, decision);
-        }
-        Optional<Deputies.Deputy> deputy =
-                deputies.find(known, view, decision, replaced ? Optional.of(node) : Optional.empty(), now);
-        if (deputy.isPresent()) {
-            return inAnotherName(service, view, known, current, deputy.get(), now, again);
-        }
-        deputies.release(service);
-        Map<IpAddress, Interfaces> limits = Map.of();
-        if (decision instanceof Decision.Announce ours && ours.winner().equals(node)) {
-            Optional<Standby.Share> share = standby.share(service, view, known, current, ours, open, now);
-            limits = share.map(Standby.Share::limits).orElse(limits);
-            decision = share.filter(Standby.Share::isNothing)
-                    .<Decision>map(Standby.Share::wider)
-                    .orElse(decision);
-        } else {
-            standby.release(service, now);
-            foreign.release(service);
-        }
-        known.isNew = decision.winnerIfAny().equals(Optional.of(node)) && (known.isNew || known.leader.isEmpty());
-        long failover = noteLeader(service, view, known, homeBefore, decision, now);
-        if (noteRanking(known, decision)) {
-            sharers.of(service).forEach(again);
-        }
+    /** Gossip probes a speaker more often if this one is next in line for one of its IPs. */
+    private void updateWatched(ServiceState service, Situation situation) {
+        String replier = service.ownerships.isEmpty()
+                ? Ownership.NOBODY
+                : service.ownerships.getFirst().replier();
+        boolean isNext = situation.ranking().stream()
+                .filter(candidate -> !candidate.equals(replier))
+                .findFirst()
+                .map(node::equals)
+                .orElse(service.isCandidate);
+        String speaker =
+                isNext && !replier.equals(node) && !replier.equals(Ownership.UNKNOWN) ? replier : Ownership.NOBODY;
+        watchedChanged |= !speaker.equals(service.watched);
+        service.watched = speaker;
+    }
+
+    private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {
         if (decision instanceof Decision.Nobody nobody
                 && nobody.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
-                && known.placement
-                        .filter(one -> cluster.isAnnouncedOtherwise(one.pool()))
+                && service.placement
+                        .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
                         .isPresent()) {
-            unannounced.close(service);
-        } else if (!leaving) {
-            unannounced.decided(service, view, known, decision, now);
+            unannounced.close(service.name);
+        } else if (!context.leaving) {
+            unannounced.decided(service.name, view, service, decision, now);
         }
-        return switch (decision) {
-            case Decision.Announce ours
-            when ours.winner().equals(node) -> announce(service, view, known, ours, limits, now, failover);
-            case Decision.Announce other -> handOver(view, current, other.winner());
-            case Decision.Nobody nobody -> new Withdraw(nobody.reason().toString());
-        };
     }
 
-    private AnnouncementPlan inAnotherName(
-            String service,
-            ServiceView view,
-            ServiceState known,
-            Coverage current,
-            Deputies.Deputy deputy,
-            long now,
-            Consumer<String> again) {
-        standby.release(service, now);
-        foreign.release(service);
-        unannounced.close(service);
-        String answering = deputy.answering().winner();
-        boolean isOurs = answering.equals(node);
-        known.isNew = false;
-        known.leader = deputy.owner();
-        // Whoever answers watches the owner, and the next one watches him.
-        String watched = isOurs ? deputy.owner() : answering;
-        String successor = isOurs ? node : deputy.answering().successor().orElse("");
-        if (noteRanking(known, watched, successor)) {
-            sharers.of(service).forEach(again);
-        }
-        if (!isOurs) {
-            deputies.release(service);
-            return handOver(view, current, answering);
-        }
-        List<IpAddress> ips = new ArrayList<>(new LinkedHashSet<>(view.ips()));
-        ips.removeIf(ip -> !isOwnedBy(deputy.owner(), service, ip)
-                || !open.hasAny(ip.family(), deputy.answering().interfaces()));
-        return deputies.plan(service, deputy, List.copyOf(ips), current, open, group, now);
-    }
-
-    /** An address that was a Service's before it was a Node's, and is given to another Service later, is the Node's then. */
-    private void followAddresses() {
+    /** A Node's address that a Service had first becomes the Node's again once the Service gives it up. */
+    private void followNodeAddresses() {
         if (servicesFirst.dropOld()) {
             elections.follow(nodes.withServicesFirst(servicesFirst.all()));
         }
     }
 
-    /** What time alone brings. */
+    /** Processes timeouts, and starts the audits that are due. */
     public void tick(long now, Consumer<String> again) {
-        unannounced.tick(now, mayTakeOver && !leaving, again);
-        homes.tick(now, again);
+        unannounced.tick(now, context.mayTakeOver && !context.leaving, again);
         newEndpoints.tick(now, again);
+        table.audit(now);
     }
 
-    /** When {@link #tick} has something to do next. */
-    public long nextDue() {
-        return Math.min(unannounced.nextDue(), Math.min(homes.nextDue(), newEndpoints.nextDue()));
-    }
-
-    // It goes on with what it has, unless there is nothing to serve.
-    private AnnouncementPlan keep(Coverage current, Decision decision) {
-        if (decision instanceof Decision.Nobody nobody && nobody.reason() != Decision.Reason.NO_CANDIDATE) {
-            return new Withdraw(nobody.reason().toString());
-        }
-        return current.ips().isEmpty() || canAnswer(current) ? AnnouncementPlan.KEEP : new Withdraw("noInterface");
-    }
-
-    /** Returns how many nanoseconds ago the last owner gave its last sign of life, if it is dead and this node takes over. */
-    private long noteLeader(
-            String service,
-            ServiceView view,
-            ServiceState known,
-            Optional<HomeNode> homeBefore,
-            Decision decision,
-            long now) {
-        String winner = decision.winnerIfAny().orElse("");
-        if (winner.isEmpty() || winner.equals(known.leader)) {
-            return Announce.NO_FAILOVER;
-        }
-        String before = known.leader;
-        known.leader = winner;
-        known.previous = before;
-        boolean isOurs = winner.equals(node);
-        known.tookOver = isOurs && !before.isEmpty();
-        if (before.isEmpty() || !isOurs && !before.equals(node)) {
-            return Announce.NO_FAILOVER;
-        }
-        notices.accept(new Notice.LeaderChanged(service, view.rankingIp(), before, winner));
-        Peer peer = group.peers().get(before);
-        if (!isOurs || peer == null || peer.status() != Status.DEAD) {
-            known.origin = new Origin(before, cause(before, known, homeBefore), 0);
-            return Announce.NO_FAILOVER;
-        }
-        long silent = Math.max(0, now - absent.heardAt(before, peer.heardAt()));
-        known.origin = new Origin(before, Cause.FAILOVER, silent);
-        notices.accept(new Notice.Failover(service, view.rankingIp(), before, silent));
-        return silent;
-    }
-
-    /** Why a Service comes to this node from one that is not dead. */
-    private Cause cause(String before, ServiceState known, Optional<HomeNode> homeBefore) {
-        Peer peer = group.peers().get(before);
-        boolean isGone = peer == null || !peer.isLive();
-        if (isGone || nodes.node(before).filter(one -> !one.unschedulable()).isEmpty()) {
-            return Cause.DRAIN;
-        }
-        if (known.home.filter(home -> home.name().equals(node)).isEmpty()) {
-            return Cause.RULES;
-        }
-        return known.home.equals(homeBefore) ? Cause.RETURN : Cause.ASKED;
-    }
-
-    /** Returns whether the winner changed. */
-    private boolean noteRanking(ServiceState known, Decision decision) {
-        String winner = decision.winnerIfAny().orElse("");
-        String successor = decision instanceof Decision.Announce announce
-                ? announce.successor().orElse("")
-                : "";
-        return noteRanking(known, winner, successor);
-    }
-
-    private boolean noteRanking(ServiceState known, String winner, String successor) {
-        boolean newWinner = !winner.equals(known.winner);
-        successionsChanged |= newWinner || !successor.equals(known.successor);
-        known.winner = winner;
-        known.successor = successor;
-        return newWinner;
-    }
-
-    private AnnouncementPlan announce(
-            String service,
-            ServiceView view,
-            ServiceState known,
-            Decision.Announce decision,
-            Map<IpAddress, Interfaces> limits,
-            long now,
-            long failoverNanos) {
-        Interfaces interfaces = decision.interfaces();
-        List<IpAddress> ips = new ArrayList<>(view.ips().size());
-        List<IpAddress> unanswerable = new ArrayList<>();
-        for (IpAddress ip : view.ips()) {
-            List<IpAddress> some = open.hasAny(ip.family(), interfaces) ? ips : unanswerable;
-            if (!some.contains(ip)) {
-                some.add(ip);
-            }
-        }
-        if (ips.isEmpty()) {
-            return new Unable(List.copyOf(unanswerable), interfaces);
-        }
-        // Only what can be answered is announced: the series and log lines say what is true.
-        ips.removeIf(ip -> !isOwnedBy(node, service, ip)
-                || elections.isOfAnotherNode(ip, node)
-                || Interfaces.NONE.equals(limits.get(ip)));
-        boolean refused = ips.removeIf(ip -> !foreign.admits(ip, service, known.isNew, open, interfaces, now));
-        if (refused && ips.isEmpty()) {
-            return new Withdraw("addressConflict");
-        }
-        // Under Local an owner without an endpoint stops without waiting for a claim.
-        boolean fromLiveNode =
-                failoverNanos == Announce.NO_FAILOVER && group.hasLive() && view.canServeFrom(known.previous);
-        return new Announce(
-                new Coverage(List.copyOf(ips), interfaces, limits),
-                List.copyOf(unanswerable),
-                decision.pool(),
-                known.tookOver,
-                fromLiveNode,
-                known.origin,
-                failoverNanos);
-    }
-
-    private AnnouncementPlan handOver(ServiceView view, Coverage current, String winner) {
-        if (current.ips().isEmpty()) {
-            return AnnouncementPlan.NOTHING;
-        }
-        Manner manner = replaced ? Manner.REPLACED : leaving ? Manner.LEAVING : Manner.ORDINARY;
-        if (!canAnswer(current)) {
-            manner = Manner.WITHOUT_INTERFACE;
-        } else if (!isLive(winner)) {
-            // Without gossip no claim is known to be a speaker's; or the winner counts only because it was met on the
-            // wire, where it has claimed the address.
-            manner = Manner.AT_ONCE;
-        } else if (!view.canServeFrom(node)) {
-            manner = Manner.WITHOUT_ENDPOINT;
-        } else if (!leaving && homes.mayDisagreeWith(winner)) {
-            manner = Manner.UNTIL_SEEN;
-        }
-        Peer peer = group.peers().get(winner);
-        return new HandOver(winner, peer == null || peer.isOriginal(), manner);
-    }
-
-    // An address of several Services is announced only by the winner of the first of them that has one (behaviour 5,
-    // rule set 1).
-    private boolean isOwnedBy(String owner, String service, IpAddress ip) {
-        if (!elections.rules().firstServiceDecides()) {
-            return true;
-        }
-        for (String sharer : sharers.inOrder(ip)) {
-            if (sharer.equals(service)) {
-                return true;
-            }
-            ServiceState known = states.get(sharer);
-            if (known != null && !known.winner.isEmpty()) {
-                return known.winner.equals(owner);
-            }
-        }
-        return true;
-    }
-
-    private boolean canAnswer(Coverage current) {
-        for (IpAddress ip : current.ips()) {
-            if (open.hasAny(ip.family(), current.interfaces())) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns when this class has work next. */
+    public long nextDue(long now) {
+        return Math.min(table.nextDue(now), Math.min(unannounced.nextDue(), newEndpoints.nextDue()));
     }
 }

@@ -40,6 +40,12 @@ public interface ClusterView {
         public static final Revisions NONE = new Revisions(0, 0);
     }
 
+    /** Returns the highest resourceVersion that was read of any Service, Node or EndpointSlice. */
+    long revision();
+
+    /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
+    boolean isReady(String node);
+
     /** All nodes. */
     Collection<NodeView> nodes();
 

@@ -6,30 +6,32 @@ import dev.metallbj.speaker.standin.StandIn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Which addresses of a Service this node answers for, and where: as it is, when a decision begins, or as it is to be. Immutable.
+ * The IPs of a Service that this node replies for, and where. Immutable.
  *
- * @param ips each once; empty = nothing
- * @param interfaces on which, as the advertisements allow them
- * @param limits addresses that are answered for on fewer interfaces than these, because another speaker answers there
- * @param standIn in whose name, if it is another node's
+ * @param interfaces the interfaces that the advertisements allow
+ * @param limits the IPs that are announced on fewer interfaces, because another speaker announces them on the rest
+ * @param releasing the IPs that are no longer claimed, because another node should take over
+ * @param standIn the node on whose behalf this one replies
  */
 public record Coverage(
-        List<IpAddress> ips, Interfaces interfaces, Map<IpAddress, Interfaces> limits, Optional<StandIn> standIn) {
-    public static final Coverage NOTHING = new Coverage(List.of(), Interfaces.NONE, Map.of());
+        List<IpAddress> ips,
+        Interfaces interfaces,
+        Map<IpAddress, Interfaces> limits,
+        Set<IpAddress> releasing,
+        Optional<StandIn> standIn) {
+    public static final Coverage NOTHING =
+            new Coverage(List.of(), Interfaces.NONE, Map.of(), Set.of(), Optional.empty());
 
-    /** In the name of this node. */
-    public Coverage(List<IpAddress> ips, Interfaces interfaces, Map<IpAddress, Interfaces> limits) {
-        this(ips, interfaces, limits, Optional.empty());
+    public Coverage {
+        ips = List.copyOf(ips);
+        limits = Map.copyOf(limits);
+        releasing = Set.copyOf(releasing);
     }
 
-    /** The same with these addresses only. */
-    public Coverage with(List<IpAddress> some) {
-        return new Coverage(List.copyOf(some), interfaces, limits, standIn);
-    }
-
-    /** Where the address is answered for. */
+    /** Returns the interfaces on which this node replies for the IP. */
     public Interfaces of(IpAddress ip) {
         return ips.contains(ip) ? limits.getOrDefault(ip, interfaces) : Interfaces.NONE;
     }

@@ -1,140 +1,118 @@
 package dev.metallbj.speaker.announce.decide;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Election;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Holds the election of one Service at a time, with what is remembered from the last one. Owned by the announcer's loop thread. */
+/** Runs the election for one Service at a time, and caches its inputs. Owned by the announcer's loop thread. */
 final class Elections {
+    private static final int MAX_CACHED_SNAPSHOTS = 8;
+
     private final ClusterView cluster;
-    // Nearly all Services have the same as the one before.
+
+    /** Snapshots in which one more node counts as live. Thousands of Services need the same ones in a row. */
+    private final Map<String, NodeSnapshot> withExtraMember = new HashMap<>();
+
+    // Nearly all Services have the same placement as the previous one, and can share the object.
     private Optional<Placement> lastPlacement = Optional.empty();
     private NodeSnapshot snapshot = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
-    // The same object as long as they are the same nodes: every Service keeps it.
+
+    // Every Service keeps a reference, so the object is replaced only when the nodes change.
     private Set<String> nodes = Set.of();
-    // The last one with other members: thousands of Services ask for the same in a row.
-    private Set<String> alsoCounted = Set.of();
-    private NodeSnapshot wider = snapshot;
 
     Elections(ClusterView cluster) {
         this.cluster = cluster;
     }
 
-    /** Counts from the next election on. */
-    void follow(NodeSnapshot present) {
-        snapshot = present;
-        wider = present;
-        alsoCounted = Set.of();
-        if (!nodes.equals(present.nodeNames())) {
-            nodes = present.nodeNames();
+    /** Uses the snapshot from the next election on. */
+    void follow(NodeSnapshot current) {
+        snapshot = current;
+        withExtraMember.clear();
+        if (!nodes.equals(current.nodeNames())) {
+            nodes = current.nodeNames();
         }
+    }
+
+    NodeSnapshot snapshot() {
+        return snapshot;
     }
 
     RuleSet rules() {
         return snapshot.rules();
     }
 
-    /** Whether another node has the address itself, and so is the only one to announce it. */
+    boolean isLive(String node) {
+        return snapshot.members().isLive(node);
+    }
+
+    /** Returns whether the IP is another node's own address, which only that node may announce. */
     boolean isOfAnotherNode(IpAddress ip, String node) {
         return snapshot.ownerOf(ip).filter(owner -> !owner.equals(node)).isPresent();
     }
 
-    /** A Service that was never seen before. */
-    ServiceState newState(ServiceView view) {
-        return new ServiceState(NodeOrder.of(view.rankingIp(), nodes));
+    ServiceState newState(String service, ServiceView view) {
+        return new ServiceState(service, NodeOrder.of(view.rankingIp(), nodes));
     }
 
-    /** The home that the annotation names, if that is a node. */
-    Optional<HomeNode> home(ServiceView view) {
-        return view.home().filter(home -> nodes.contains(home.name()));
-    }
-
-    /** Takes in the Service's addresses, before it is elected on. */
+    /** Updates the Service's node order and placement. Call it before {@link #decide}. */
     void prepare(ServiceState known, ServiceView view) {
-        known.order = order(known.order, view.rankingIp());
+        IpAddress ip = view.rankingIp();
+        known.order = known.order.ip().equals(ip) ? known.order.over(nodes) : NodeOrder.of(ip, nodes);
         known.placement = placement(known, view.ips());
         if (!known.placedIps.equals(view.ips())) {
-            known.placedIps = view.ips(); // otherwise those that others keep too
+            known.placedIps = view.ips();
         }
     }
 
     /**
-     * Who announces the Service.
+     * Ranks the nodes.
      *
-     * @param alsoLive nodes that count as live although gossip does not hold them for it
+     * @param alsoLive a node that counts as live although gossip does not consider it so, or the empty string
      */
-    Decision decide(ServiceState known, ServiceView view, Set<String> alsoLive) {
-        return decide(known, view, voters(alsoLive), known.order);
-    }
-
-    /**
-     * Who ranks before a node that has not won.
-     *
-     * @param decision what {@link #decide(ServiceState, ServiceView, Set)} gave for the same
-     */
-    List<String> before(
-            String node, Decision.Announce decision, ServiceState known, ServiceView view, Set<String> alsoLive) {
-        List<String> ranking = decision.ranking();
-        if (!ranking.contains(node)
-                && decide(known, view, voters(alsoLive), known.order.whole()) instanceof Decision.Announce all) {
-            ranking = all.ranking(); // of many nodes the other one has only the first
-        }
-        int place = ranking.indexOf(node);
-        return place < 0 ? ranking : ranking.subList(0, place);
-    }
-
-    /** Who would announce the Service if this node's speaker were gone. */
-    Decision decideWithout(ServiceState known, ServiceView view, String gone) {
-        return decide(known, view, snapshot.withMembers(snapshot.members().without(gone)), known.order);
-    }
-
-    /** Who announces the Service, by these voters; its home is the one that counts. */
-    static Decision decide(ServiceState known, ServiceView view, NodeSnapshot voters, NodeOrder order) {
-        ServiceView counted = view.home().equals(known.home) ? view : view.withHome(known.home);
+    Decision decide(ServiceState known, ServiceView view, String alsoLive) {
         return known.placement.isPresent()
-                ? Election.decide(counted, known.placement.get(), voters, order)
+                ? Election.decide(view, known.placement.get(), with(alsoLive), known.order)
                 : new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of());
     }
 
-    /** The nodes, of which these count as live too; the same object as long as neither changes. */
-    NodeSnapshot voters(Set<String> alsoLive) {
-        if (alsoLive.isEmpty()) {
+    /** Returns the interfaces on which the node may announce the Service. */
+    Interfaces interfaces(ServiceState known, ServiceView view, String node) {
+        return known.placement
+                .map(placement -> Election.interfaces(node, view, placement, snapshot))
+                .orElse(Interfaces.NONE);
+    }
+
+    private NodeSnapshot with(String alsoLive) {
+        if (alsoLive.isEmpty() || isLive(alsoLive)) {
             return snapshot;
         }
-        if (!alsoLive.equals(alsoCounted)) {
-            Members members = snapshot.members();
-            for (String one : alsoLive) {
-                members = members.with(one);
-            }
-            alsoCounted = Set.copyOf(alsoLive);
-            wider = snapshot.withMembers(members);
+        if (withExtraMember.size() >= MAX_CACHED_SNAPSHOTS && !withExtraMember.containsKey(alsoLive)) {
+            withExtraMember.clear();
         }
-        return wider;
+        return withExtraMember.computeIfAbsent(
+                alsoLive, node -> snapshot.withMembers(snapshot.members().with(node)));
     }
 
-    private NodeOrder order(NodeOrder before, IpAddress ip) {
-        return before.ip().equals(ip) ? before.over(nodes) : NodeOrder.of(ip, nodes);
-    }
-
-    // An address whose pool vanishes stays announced with its last advertisements until the status drops it (behaviour
-    // 6.8).
+    // An IP whose pool is deleted keeps its last advertisements until the status drops it (behaviour 6.8).
     private Optional<Placement> placement(ServiceState known, List<IpAddress> ips) {
-        Optional<Placement> present = Placement.of(cluster.config(), ips);
-        if (present.isEmpty()) {
-            return known.placedIps.equals(ips) ? known.placement : present;
+        Optional<Placement> current = Placement.of(cluster.config(), ips);
+        if (current.isEmpty()) {
+            return known.placedIps.equals(ips) ? known.placement : current;
         }
-        if (!present.equals(lastPlacement)) {
-            lastPlacement = present;
+        if (!current.equals(lastPlacement)) {
+            lastPlacement = current;
         }
         return lastPlacement;
     }

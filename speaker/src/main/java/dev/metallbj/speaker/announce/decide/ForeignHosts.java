@@ -45,6 +45,16 @@ public final class ForeignHosts {
         this.notices = notices;
     }
 
+    /** Returns whether an IP that another host uses is left unannounced. */
+    public boolean refuses() {
+        return refuses;
+    }
+
+    /** Returns whether a Service is waiting to announce the IP. */
+    public boolean isWatching(IpAddress ip) {
+        return refused.containsKey(ip) || !probes.waiting(ip).isEmpty();
+    }
+
     /** Whether this is looked at: not under classic rules. */
     public void lookAt(boolean present) {
         if (present && !on) {

@@ -5,132 +5,128 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.NodeSnapshot;
-import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.inquiry.Target;
+import dev.metallbj.speaker.inquiry.Neighbors;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import dev.metallbj.speaker.packet.MacAddress;
 import dev.metallbj.speaker.standin.PassageTest;
 import dev.metallbj.speaker.standin.Places;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Where other nodes are: two interfaces are in one segment when they have addresses in one network. Owned by the announcer's loop thread.
+ * Locates other nodes for stand-ins. Two interfaces are on the same segment if one has heard the other, or if they have
+ * addresses in the same subnet. Owned by the announcer's loop thread.
  */
 final class NodePlaces implements Places {
-    /** Speakers that are asked whether a frame has come. */
-    private static final int WITNESSES = 3;
+    private static final int MAX_WITNESSES = 3;
 
-    private final Map<String, ServiceState> services;
-    private NodeSnapshot nodes;
+    private final ClusterView cluster;
+    private final Neighbors neighbors;
+    private final Supplier<Collection<ServiceState>> services;
+    private Optional<NodeSnapshot> nodes = Optional.empty();
     private Group group = Group.OFF;
     private OpenInterfaces open = OpenInterfaces.NONE;
+    private Set<Link> links = Set.of();
 
-    /** @param services as last decided; read only */
-    NodePlaces(Map<String, ServiceState> services, NodeSnapshot nodes) {
+    NodePlaces(ClusterView cluster, Neighbors neighbors, Supplier<Collection<ServiceState>> services) {
+        this.cluster = cluster;
+        this.neighbors = neighbors;
         this.services = services;
-        this.nodes = nodes;
     }
 
-    void follow(NodeSnapshot present, Group of) {
-        nodes = present;
-        group = of;
+    void follow(NodeSnapshot current) {
+        nodes = Optional.of(current);
     }
 
-    void follow(OpenInterfaces present) {
-        open = present;
+    void follow(Group currentGroup, OpenInterfaces currentInterfaces) {
+        group = currentGroup;
+        open = currentInterfaces;
+        links = open.byFamily().values().stream().flatMap(List::stream).collect(Collectors.toSet());
     }
 
-    @Override
-    public List<Target> targets(String other) {
-        List<Target> targets = new ArrayList<>();
-        for (IpAddress ip : nodes.node(other).map(NodeView::addresses).orElse(List.of())) {
-            for (Link link : open.of(ip.family())) {
-                if (link.networks().stream().anyMatch(network -> isIn(ip, network))) {
-                    targets.add(new Target(ip, link.name()));
-                }
-            }
-        }
-        return targets;
-    }
-
-    private static boolean isIn(IpAddress ip, Cidr network) {
-        return ip.family() == network.base().family()
-                && Cidr.containing(ip, network.prefixLength()).equals(network);
-    }
-
-    @Override
-    public Map<String, MacAddress> macs(String other) {
-        Map<String, MacAddress> macs = new HashMap<>();
-        Peer peer = group.peers().get(other);
-        if (peer != null) {
-            for (Link link : links()) {
-                mac(peer, networks(link)).ifPresent(mac -> macs.put(link.name(), mac));
-            }
-        }
-        return macs;
-    }
-
+    /** Returns the interfaces that are open for any IP family. */
     Set<Link> links() {
-        Set<Link> links = new HashSet<>();
-        for (IpFamily family : IpFamily.values()) {
-            links.addAll(open.of(family));
-        }
         return links;
     }
 
-    private static Set<NetworkDigest> networks(Link link) {
-        Set<NetworkDigest> networks = new HashSet<>();
-        for (Cidr network : link.networks()) {
-            networks.add(NetworkDigest.containing(network.base(), network.prefixLength()));
-        }
-        return networks;
+    @Override
+    public Map<String, MacAddress> macs(String node) {
+        Map<String, MacAddress> macs = new HashMap<>();
+        links.forEach(link -> mac(node, link).ifPresent(mac -> macs.put(link.name(), mac)));
+        return macs;
     }
 
-    private static Optional<MacAddress> mac(Peer peer, Set<NetworkDigest> networks) {
-        return peer.meta()
-                .flatMap(meta -> meta.interfaces().stream()
-                        .filter(one -> one.reach()
-                                .filter(reach -> reach.networks().stream().anyMatch(networks::contains))
-                                .isPresent())
-                        .findFirst()
-                        .map(MemberMeta.Interface::mac));
+    private Optional<MacAddress> mac(String node, Link link) {
+        Set<NetworkDigest> networks = link.networks().stream()
+                .map(network -> NetworkDigest.containing(network.base(), network.prefixLength()))
+                .collect(Collectors.toSet());
+        return neighbors
+                .mac(node, link.name())
+                .or(() -> interfaces(node)
+                        .filter(each -> each.reach().stream()
+                                .flatMap(reach -> reach.networks().stream())
+                                .anyMatch(networks::contains))
+                        .map(MemberMeta.Interface::mac)
+                        .findFirst());
+    }
+
+    private Stream<MemberMeta.Interface> interfaces(String node) {
+        return neighbors.meta(node).stream().flatMap(meta -> meta.interfaces().stream());
+    }
+
+    @Override
+    public Optional<IpAddress> address(String node, String interfaceName) {
+        Optional<MacAddress> mac = Optional.ofNullable(macs(node).get(interfaceName));
+        Stream<IpAddress> nodeAddresses = nodes.flatMap(snapshot -> snapshot.node(node)).stream()
+                .flatMap(view -> view.addresses().stream())
+                .filter(ip -> link(ip.family(), interfaceName)
+                        .filter(link -> isInSubnet(ip, link))
+                        .isPresent());
+        Stream<IpAddress> gossiped = interfaces(node)
+                .filter(each -> mac.filter(each.mac()::equals).isPresent())
+                .flatMap(each -> each.address().stream())
+                .filter(ip -> link(ip.family(), interfaceName).isPresent());
+        return Stream.concat(nodeAddresses, gossiped).findFirst();
+    }
+
+    private Optional<Link> link(IpFamily family, String interfaceName) {
+        return open.of(family).stream()
+                .filter(link -> link.name().equals(interfaceName))
+                .findFirst();
+    }
+
+    private static boolean isInSubnet(IpAddress ip, Link link) {
+        return link.networks().stream()
+                .anyMatch(network -> ip.family() == network.base().family()
+                        && Cidr.containing(ip, network.prefixLength()).equals(network));
     }
 
     @Override
     public List<MacAddress> witnesses(String interfaceName) {
-        List<MacAddress> witnesses = new ArrayList<>(WITNESSES);
-        for (Link link : links()) {
-            Set<NetworkDigest> networks = link.name().equals(interfaceName) ? networks(link) : Set.of();
-            for (Peer peer :
-                    networks.isEmpty() ? List.<Peer>of() : group.peers().values()) {
-                if (peer.isLive() && witnesses.size() < WITNESSES) {
-                    mac(peer, networks).ifPresent(witnesses::add);
-                }
-            }
-        }
-        return witnesses;
+        return group.live().stream()
+                .flatMap(node -> Stream.ofNullable(macs(node).get(interfaceName)))
+                .limit(MAX_WITNESSES)
+                .toList();
     }
 
     @Override
     public Optional<PassageTest> sample(String interfaceName) {
         Map<String, Optional<MacAddress>> known = new HashMap<>();
-        for (ServiceState service : services.values()) {
-            Peer owner = group.peers().get(service.winner);
-            if (owner != null && owner.isLive() && !service.placedIps.isEmpty()) {
+        for (ServiceState service : services.get()) {
+            if (neighbors.isLive(service.leader)) {
                 Optional<MacAddress> mac = known.computeIfAbsent(
-                        service.winner, name -> Optional.ofNullable(macs(name).get(interfaceName)));
+                        service.leader, node -> Optional.ofNullable(macs(node).get(interfaceName)));
                 if (mac.isPresent()) {
-                    return Optional.of(
-                            new PassageTest(service.placedIps.getFirst(), mac.get(), interfaceName, mac.get()));
+                    return Optional.of(new PassageTest(service.order.ip(), mac.get(), interfaceName, mac.get()));
                 }
             }
         }
@@ -138,7 +134,7 @@ final class NodePlaces implements Places {
     }
 
     @Override
-    public Set<String> nodes() {
-        return nodes.nodeNames();
+    public boolean isReady(String node) {
+        return cluster.isReady(node);
     }
 }

@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.inquiry.Target;
 import dev.metallbj.speaker.packet.Claim;
 import dev.metallbj.speaker.standin.News;
+import java.util.List;
 import java.util.Set;
 
 /** What turns up beside a decision and is worth a log line, an Event or a metric. Services are namespace/name. */
@@ -17,6 +18,17 @@ public sealed interface Notice {
      * @param silentNanos since its last sign of life
      */
     record Failover(String service, IpAddress ip, String from, long silentNanos) implements Notice {}
+
+    /** An ownership state machine has changed its state. This is logged at debug level. */
+    record Transition(String service, Target target, String from, String to, String reason, List<String> ranking)
+            implements Notice {}
+
+    /**
+     * This node has lost or regained contact with the other speakers on an interface, while gossip works.
+     *
+     * @param silentNodes the speakers that no longer reply; empty when contact is restored
+     */
+    record PathChanged(String interfaceName, List<String> silentNodes) implements Notice {}
 
     /** No node announces the Service, and this speaker is the one to say so. */
     record Unannounced(String service, IpAddress ip, String message) implements Notice {}

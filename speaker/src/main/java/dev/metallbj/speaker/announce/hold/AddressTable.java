@@ -76,12 +76,13 @@ public final class AddressTable {
     /**
      * The Service announces the address on these interfaces; whatever it said of that address before is replaced.
      *
+     * @param claimed false while another node should take over
      * @param standIn in whose name, if it is another node's
      */
-    void hold(IpAddress ip, String service, Interfaces interfaces, Optional<StandIn> standIn) {
+    void hold(IpAddress ip, String service, Interfaces interfaces, boolean claimed, Optional<StandIn> standIn) {
         Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
         Map<String, Holder> holders = new HashMap<>(entry.holders);
-        Holder was = holders.put(service, new Holder(interfaces, true, standIn));
+        Holder was = holders.put(service, new Holder(interfaces, claimed, standIn));
         update(ip, entry, holders);
         if (was != null && !was.nodeIfOther().equals(standIn.map(StandIn::node))) {
             metrics.withdrawn(service, ip, was.nodeIfOther());
@@ -89,23 +90,11 @@ public final class AddressTable {
         metrics.announced(service, ip, standIn.map(StandIn::node));
     }
 
-    /** As {@link #hold}, of an address that another live node answers for until this one is seen to do so. */
-    void takeOver(IpAddress ip, String service, Interfaces interfaces, Optional<StandIn> standIn) {
+    /** Records that a live node replies for the IP until it sees this node's claim. Call it before {@link #hold}. */
+    void expectPreviousOwner(IpAddress ip) {
         Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
         if (entry.holders.isEmpty()) {
             takenOver.add(entry.ownerChange);
-        }
-        hold(ip, service, interfaces, standIn);
-    }
-
-    /** The Service goes on answering for the address and claims it no more; no effect if it does not hold it. */
-    void handOver(IpAddress ip, String service) {
-        Entry entry = entries.get(ip);
-        Holder holder = entry == null ? null : entry.holders.get(service);
-        if (entry != null && holder != null) {
-            Map<String, Holder> holders = new HashMap<>(entry.holders);
-            holders.put(service, new Holder(holder.interfaces, false, holder.standIn));
-            update(ip, entry, holders);
         }
     }
 
@@ -138,7 +127,9 @@ public final class AddressTable {
             Entry entry = entries.get(ip);
             Before is = entry == null ? Before.NOTHING : Before.of(entry);
             if (!is.equals(was)) {
-                changes.add(new Change(ip, was.claimedLike(is), is.claimedOn, is.standIn.isPresent()));
+                boolean isKnown =
+                        is.standIn.isPresent() || was.standIn.isEmpty() && was.answeredOn.equals(is.answeredOn);
+                changes.add(new Change(ip, was.claimedLike(is), is.claimedOn, isKnown));
             }
         });
         before.clear();

@@ -7,6 +7,7 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.announce.telemetry.AddressCounters;
 import dev.metallbj.speaker.gossip.Stops;
 import dev.metallbj.speaker.packet.AnnouncedAddresses;
+import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.packet.Ipv4Map;
 import dev.metallbj.speaker.packet.Ipv6Map;
 import java.util.Collection;
@@ -220,7 +221,7 @@ public final class Announcements implements AnnouncedAddresses {
      */
     public void claimed(IpAddress ip, long now) {
         Announcement found = find(ip);
-        if (found.mayBeClaimed()) {
+        if (!found.equals(NOBODY) && found.mayBeClaimed()) {
             found.ownerChange().claimed(now);
         }
     }

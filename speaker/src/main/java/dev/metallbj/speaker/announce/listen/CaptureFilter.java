@@ -10,6 +10,7 @@ import dev.metallbj.speaker.announce.decide.ClusterView;
 import dev.metallbj.speaker.announce.hold.AddressTable;
 import dev.metallbj.speaker.announce.hold.Announcement;
 import dev.metallbj.speaker.announce.send.OpenLinks;
+import dev.metallbj.speaker.packet.LivenessProbe;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class CaptureFilter {
         asked = present;
         List<Cidr> blocks = blocks(config, announced, present);
         hasIpv6 = blocks.stream().anyMatch(block -> block.base().family() == IpFamily.IPV6);
+        if (!blocks.isEmpty()) {
+            blocks.add(new Cidr(LivenessProbe.TARGET, 8 * IpFamily.IPV4.byteLength()));
+        }
         open.watch(blocks);
     }
 

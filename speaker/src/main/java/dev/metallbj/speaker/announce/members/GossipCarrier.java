@@ -40,9 +40,9 @@ public final class GossipCarrier {
         }
     }
 
-    /** Whether this speaker may take over addresses; if not, those held stay held. */
+    /** Returns whether this speaker may take over IPs. While the carrier is down, it may on other interfaces. */
     public boolean mayTakeOver(Group group) {
-        return group.phase() == Phase.OFF || group.phase() != Phase.STARTING && !cut && !joinAwaited;
+        return group.phase() == Phase.OFF || group.phase() != Phase.STARTING && !joinAwaited;
     }
 
     /** The interface, while nothing may be answered there; empty = none. */

@@ -24,8 +24,6 @@ public final class LiveSpeakers {
     private final ClusterView cluster;
     private final AnnouncementLog log;
     private final RuleNegotiation negotiation;
-    private final PeerArrivals arrivals = new PeerArrivals();
-    private final HomeReaders readers;
     private RuleNegotiation.InForce rules = RuleNegotiation.OFF;
 
     /** MetalLB's speakers that are live, as they were last told of. */
@@ -43,17 +41,11 @@ public final class LiveSpeakers {
      * @param newestRules number of the newest rule set that this speaker knows
      */
     public LiveSpeakers(
-            String node,
-            boolean ignoreExcludeLabel,
-            int newestRules,
-            ClusterView cluster,
-            HomeReaders readers,
-            AnnouncementLog log) {
+            String node, boolean ignoreExcludeLabel, int newestRules, ClusterView cluster, AnnouncementLog log) {
         this.node = node;
         this.ignoreExcludeLabel = ignoreExcludeLabel;
         this.negotiation = new RuleNegotiation(newestRules);
         this.cluster = cluster;
-        this.readers = readers;
         this.log = log;
     }
 
@@ -61,10 +53,9 @@ public final class LiveSpeakers {
      * All nodes, as they are now.
      *
      * @param own what this speaker says about itself
-     * @param standsInFor the nodes in whose names it answers, by {@link MemberMeta.Absence#digest}
      * @param leaving whether this node counts no more
      */
-    public NodeSnapshot snapshot(Group group, MemberMeta own, Set<Integer> standsInFor, boolean leaving, long now) {
+    public NodeSnapshot snapshot(Group group, MemberMeta own, boolean leaving, long now) {
         if (group.phase() == Phase.OFF) {
             rules = RuleNegotiation.OFF;
             Members present = cluster.members();
@@ -96,8 +87,7 @@ public final class LiveSpeakers {
                 }));
         return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
                 .withInterfacesUp(up)
-                .withReach(reach)
-                .withArrivals(arrivals.follow(group, node, own.homes(), standsInFor, readers.behind()));
+                .withReach(reach);
     }
 
     /** Who ends and is followed by another speaker on its node is no candidate any more, though gossip still knows it. */

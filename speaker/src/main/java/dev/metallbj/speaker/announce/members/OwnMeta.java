@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.announce.members;
 
 import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.speaker.announce.decide.OpenInterfaces;
@@ -15,6 +16,7 @@ import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.memberlist.meta.MemberMetaCodec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,12 @@ public final class OwnMeta {
     /** From this one on homes count. */
     private static final int HOMES_COUNT = 3;
 
+    /** From this rule set on, interface addresses and takeovers are gossiped. */
+    private static final int TAKEOVERS_COUNT = 4;
+
+    private static final long MIN_HOMES_INTERVAL = Duration.ofSeconds(10).toNanos();
+    private static final long HOMES_INTERVAL_PER_MEMBER = Duration.ofSeconds(1).toNanos();
+
     private final Gossip gossip;
     private final int newestRules;
     private Optional<MemberMeta> described = Optional.empty();
@@ -40,7 +48,10 @@ public final class OwnMeta {
     private List<MemberMeta.Interface> interfaces = List.of();
     private boolean starting = true;
     private Absence absence = Absence.NOTHING;
-    private Homes homes = new Homes(Homes.UNDECIDED, false, 0);
+    private Homes homes = Homes.NOTHING;
+    private long homesUpdatedAt;
+    private MemberMeta.Takeovers takeovers = MemberMeta.Takeovers.NONE;
+    private Map<IpAddress, String> local = Map.of();
     private MemberMeta shown;
 
     /** @param newestRules number of the newest rule set that this speaker knows */
@@ -55,14 +66,16 @@ public final class OwnMeta {
      * How this node is from now on.
      *
      * @param open interfaces on which it can announce
+     * @param addresses the node's own addresses, with their interfaces
      * @param isStarting whether its Node has not been Ready yet since this speaker started
      * @return whether others may be elected therefore
      */
-    public boolean use(OpenInterfaces open, boolean isStarting) {
-        if (open.equals(known) && isStarting == starting) {
+    public boolean use(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
+        if (open.equals(known) && addresses.equals(local) && isStarting == starting) {
             return false;
         }
         known = open;
+        local = addresses;
         starting = isStarting;
         // What is open for one family at least, by index.
         Map<Integer, Link> any = new TreeMap<>();
@@ -70,22 +83,38 @@ public final class OwnMeta {
             open.of(family).forEach(link -> any.put(link.index(), link));
         }
         List<MemberMeta.Interface> present = new ArrayList<>(any.size());
-        any.values().forEach(link -> present.add(new MemberMeta.Interface(link.name(), link.mac(), reach(link))));
+        any.values()
+                .forEach(link ->
+                        present.add(new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link))));
         interfaces = List.copyOf(present);
         return show();
     }
 
     /**
-     * What it says about homes from now on.
+     * Updates what is gossiped about home nodes and takeovers.
      *
-     * @return whether others may be elected therefore
+     * @param newestHome the newest home decision that this speaker has read
+     * @param urgent whether other speakers may be about to compare their view with this one
      */
-    public boolean use(Homes words) {
-        if (words.equals(homes)) {
-            return false;
+    public void use(Group group, long newestHome, MemberMeta.Takeovers current, boolean urgent, long now) {
+        // Every speaker reads every home decision. In a large group, reporting each at once would flood gossip.
+        long interval = Math.max(MIN_HOMES_INTERVAL, (group.peers().size() + 1L) * HOMES_INTERVAL_PER_MEMBER);
+        boolean due = urgent || homes.seen() == 0 || now - homesUpdatedAt >= interval || !current.equals(takeovers);
+        if (due) {
+            homesUpdatedAt = now;
         }
-        homes = words;
-        return show();
+        takeovers = current;
+        homes = new Homes(seniority(group), false, due ? newestHome : homes.seen());
+    }
+
+    /** Returns the value with which speakers of rule set 3 rank this one equal to the most senior member. */
+    private static long seniority(Group group) {
+        long lowest = Long.MAX_VALUE;
+        for (Group.Peer peer : group.peers().values()) {
+            long since = peer.meta().map(meta -> meta.homes().since()).orElse(Homes.UNDECIDED);
+            lowest = peer.isLive() && since >= 0 ? Math.min(lowest, since) : lowest;
+        }
+        return lowest == Long.MAX_VALUE ? 0 : lowest;
     }
 
     private boolean show() {
@@ -93,6 +122,16 @@ public final class OwnMeta {
         MemberMeta meta = meta(0, false, Set.of());
         shown = MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElse(meta);
         return !SpeakerWords.meanTheSame(shown, before);
+    }
+
+    /** Prefers IPv4, because ARP is captured on every interface and NDP only with an IPv6 pool. */
+    private Optional<IpAddress> address(Link link) {
+        return local.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(link.name()))
+                .map(Map.Entry::getKey)
+                .min(Comparator.comparing(IpAddress::family).thenComparing(Comparator.naturalOrder()))
+                .or(link::linkLocal)
+                .filter(_ -> newestRules >= TAKEOVERS_COUNT);
     }
 
     // What the interface can do, not what is open there: without IPv6 pools nothing is open for IPv6.
@@ -161,7 +200,8 @@ public final class OwnMeta {
                         starting,
                         servicesFirst,
                         newestRules < HOMES_COUNT ? Homes.NOTHING : homes,
-                        absence);
+                        absence,
+                        newestRules < TAKEOVERS_COUNT ? MemberMeta.Takeovers.NONE : takeovers);
     }
 
     private boolean isShownAlone(Group group, boolean announces, long now) {

@@ -6,7 +6,6 @@ import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,17 +43,6 @@ public final class SpeakerMacs {
                     }
                 }));
         fromMeta = macs;
-    }
-
-    /** The MACs that a member says it has; empty for an original. */
-    public List<MacAddress> of(String node) {
-        List<MacAddress> macs = new ArrayList<>();
-        fromMeta.forEach((mac, owner) -> {
-            if (owner.equals(node)) {
-                macs.add(mac);
-            }
-        });
-        return macs;
     }
 
     /** The node whose speaker has this MAC; empty if it is nobody's that we know. */

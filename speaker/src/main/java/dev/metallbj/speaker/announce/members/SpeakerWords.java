@@ -44,8 +44,6 @@ final class SpeakerWords {
                 && one.starting() == other.starting()
                 && one.absence().isReplaced() == other.absence().isReplaced()
                 && one.servicesFirst().equals(other.servicesFirst())
-                && one.homes().since() == other.homes().since()
-                && one.homes().isOpen() == other.homes().isOpen()
                 && one.interfaces().equals(other.interfaces());
     }
 }

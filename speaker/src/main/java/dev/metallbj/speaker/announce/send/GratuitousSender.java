@@ -7,6 +7,7 @@ import dev.metallbj.speaker.announce.hold.AddressTable;
 import dev.metallbj.speaker.announce.hold.Announcement;
 import dev.metallbj.speaker.announce.hold.Announcements;
 import dev.metallbj.speaker.announce.telemetry.AnnouncementLog;
+import dev.metallbj.speaker.inquiry.Target;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.packet.ArpWriter;
@@ -189,6 +190,14 @@ public final class GratuitousSender {
                 send(link, test.ip());
             }
         }
+    }
+
+    /** Sends a claim to one speaker only. If that speaker announces the IP, it claims the IP again. */
+    public void claimTo(MacAddress speaker, Target target) {
+        open(target.ip().family()).stream()
+                .filter(link -> link.name().equals(target.interfaceName()))
+                .findFirst()
+                .ifPresent(link -> test(new PassageTest(target.ip(), link.mac(), link.name(), speaker)));
     }
 
     /** Claims the address once, everywhere, at once, if it is still ours. */

@@ -4,7 +4,6 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
-import dev.metallbj.speaker.announce.decide.AnnouncementPlan.Announce;
 import dev.metallbj.speaker.announce.decide.Notice;
 import dev.metallbj.speaker.announce.decide.Notice.AddressConflict;
 import dev.metallbj.speaker.announce.decide.Notice.ConflictOver;
@@ -77,17 +76,15 @@ public final class AnnouncementLog {
     /**
      * This node begins to answer for the Service, or for other addresses of it than before.
      *
-     * @param failoverNanos how long the dead owner before it had been silent, or {@link Announce#NO_FAILOVER}
      * @param origin how it came here
      * @param isAssigned whether the Service, or all of its addresses, are new to this node: then there is an Event
      */
-    public void announced(
-            String service, String pool, List<IpAddress> ips, long failoverNanos, Origin origin, boolean isAssigned) {
+    public void announced(String service, String pool, List<IpAddress> ips, Origin origin, boolean isAssigned) {
         Move move = move(origin);
         unsaid.add(() -> {
             lines.announced(service, pool, ips);
             if (isAssigned) {
-                sayAssigned(service, failoverNanos, move);
+                sayAssigned(service, origin, move);
             }
         });
     }
@@ -105,10 +102,10 @@ public final class AnnouncementLog {
         return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
     }
 
-    private void sayAssigned(String service, long failoverNanos, Move move) {
-        String cause = failoverNanos == Announce.NO_FAILOVER
+    private void sayAssigned(String service, Origin origin, Move move) {
+        String cause = origin.cause() != Origin.Cause.FAILOVER
                 ? ""
-                : ", failover " + millis(failoverNanos) + " ms after its previous node was last heard from";
+                : ", failover " + millis(origin.silentNanos()) + " ms after its previous node was last heard from";
         events.normal(service, "nodeAssigned", lines.assigned() + cause, move.annotations());
     }
 
@@ -263,6 +260,9 @@ public final class AnnouncementLog {
 
     /** What turned up beside a decision. */
     public void tell(Notice notice) {
+        if (notice instanceof Notice.Transition && !LOG.isDebugEnabled()) {
+            return;
+        }
         problems.tell(notice);
         if (!(notice instanceof ConflictOver over) || over.isSolved()) {
             unsaid.add(() -> say(notice));
@@ -273,6 +273,8 @@ public final class AnnouncementLog {
         switch (notice) {
             case LeaderChanged changed -> say(changed);
             case Failover failover -> say(failover);
+            case Notice.Transition transition -> say(transition);
+            case Notice.PathChanged path -> say(path);
             case Unannounced(String service, IpAddress ip, String message) -> sayFailed(service, ip, message);
             case SplitBrainAvoided avoided -> say(avoided);
             case Notice.StandIn(News news) -> say(news);
@@ -285,6 +287,37 @@ public final class AnnouncementLog {
                         .addKeyValue("ip", over.ip().toString())
                         .log("address conflict resolved: no other host claims the IP");
         }
+    }
+
+    private void say(Notice.Transition transition) {
+        LOG.atDebug()
+                .addKeyValue("event", "ownership")
+                .addKeyValue("service", transition.service())
+                .addKeyValue("ip", transition.target().ip().toString())
+                .addKeyValue("interface", transition.target().interfaceName())
+                .addKeyValue("from", transition.from())
+                .addKeyValue("to", transition.to())
+                .addKeyValue(
+                        "ranking", transition.ranking().stream().limit(SHOWN).toList())
+                .log(transition.reason());
+    }
+
+    private void say(Notice.PathChanged path) {
+        if (path.silentNodes().isEmpty()) {
+            LOG.atInfo()
+                    .addKeyValue("event", "interfaceReachable")
+                    .addKeyValue("interface", path.interfaceName())
+                    .log("other speakers reply on interface " + path.interfaceName() + " again");
+            return;
+        }
+        String message =
+                "node \"" + node + "\": " + PresentProblems.describe(path) + ". " + PresentProblems.UNREACHABLE_FIX;
+        LOG.atWarn()
+                .addKeyValue("event", "interfaceUnreachable")
+                .addKeyValue("interface", path.interfaceName())
+                .addKeyValue("node", node)
+                .log(message);
+        events.node("InterfaceUnreachable", message);
     }
 
     private void say(News news) {

@@ -19,4 +19,7 @@ public interface ServiceEvents {
 
     /** Something about this speaker that a person should look at, told on its Pod. Nobody is told unless somebody listens. */
     default void speaker(String reason, String message) {}
+
+    /** Emits a Warning Event on this speaker's Node. */
+    default void node(String reason, String message) {}
 }

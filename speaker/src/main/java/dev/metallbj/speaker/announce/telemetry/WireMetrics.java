@@ -84,7 +84,12 @@ public final class WireMetrics {
             case Notice.ConflictOver over -> conflicts.remove(over.ip().toString());
             case Notice.StandIn(News news) when news.kind() == News.Kind.BEGUN -> standIns.set(1, news.node());
             case Notice.StandIn(News news) -> standIns.remove(news.node());
-            case Notice.LeaderChanged _, Notice.Unannounced _, Notice.DuplicateOver _, Notice.Passage _ -> {}
+            case Notice.LeaderChanged _,
+                    Notice.Unannounced _,
+                    Notice.DuplicateOver _,
+                    Notice.Passage _,
+                    Notice.Transition _,
+                    Notice.PathChanged _ -> {}
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.memberlist.meta;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.speaker.packet.MacAddress;
@@ -22,6 +23,7 @@ import java.util.zip.CRC32;
  * @param servicesFirst addresses of Nodes that Services had before; each as the digest of {@link NetworkDigest#of}
  * @param homes what it knows of the homes of addresses, and whether it counts as one
  * @param absence whether it is about to be absent, and for whom it stands in
+ * @param takeovers what it reports about the IPs that it has taken over
  */
 public record MemberMeta(
         int newestRules,
@@ -32,13 +34,25 @@ public record MemberMeta(
         boolean starting,
         Set<Integer> servicesFirst,
         Homes homes,
-        Absence absence) {
+        Absence absence,
+        Takeovers takeovers) {
     /**
-     * About homes (behaviour 5.9). Both numbers are revisions of the API server's store.
+     * What a speaker of rule set 4 reports about the IPs that it has taken over (behaviour 5.9 and 7.3).
      *
-     * @param since when this speaker came to the others, who had given it up: it ranks behind them where the home is older. {@link #UNDECIDED} = it does not know yet
-     * @param isOpen whether who comes now counts as much as this speaker, as after a power cut
-     * @param seen of the newest home that this speaker has read; 0 = none
+     * @param holdsIps whether it announces IPs that it took over from a failed node, and whose home it is not yet
+     * @param contestRevision the newest resourceVersion that it had read when another speaker last claimed one of its IPs
+     */
+    public record Takeovers(boolean holdsIps, long contestRevision) {
+        public static final Takeovers NONE = new Takeovers(false, 0);
+    }
+
+    /**
+     * What a speaker knows about home nodes (behaviour 5.9). Both numbers are resourceVersions.
+     *
+     * @param since the seniority by which speakers of rule set 3 rank it. Newer speakers repeat the lowest value in the
+     *     group, so that they rank equal to the most senior member
+     * @param isOpen set only by speakers of rule set 3, after a power failure
+     * @param seen the newest home decision that it has read; 0 if there is none
      */
     public record Homes(long since, boolean isOpen, long seen) {
         /** In {@link #since}: it has just started, and nobody has told it how it was missed. */
@@ -78,8 +92,14 @@ public record MemberMeta(
      *
      * @param name at most 15 bytes of UTF-8, as Linux allows
      * @param reach what can be announced there; empty if it is not said
+     * @param address one of its own addresses, which a stand-in probes; empty if it is not reported
      */
-    public record Interface(String name, MacAddress mac, Optional<Reach> reach) {
+    public record Interface(String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address) {
+        /** Creates one as a speaker of rule set 2 or 3 reports it. */
+        public Interface(String name, MacAddress mac, Optional<Reach> reach) {
+            this(name, mac, reach, Optional.empty());
+        }
+
         /** As a speaker says it that knows rule set 1 only. */
         public Interface(String name, MacAddress mac) {
             this(name, mac, Optional.empty());
@@ -134,7 +154,8 @@ public record MemberMeta(
                 starting,
                 servicesFirst,
                 Homes.NOTHING,
-                Absence.NOTHING);
+                Absence.NOTHING,
+                Takeovers.NONE);
     }
 
     /** As a speaker says it that knows rule set 1 only. */

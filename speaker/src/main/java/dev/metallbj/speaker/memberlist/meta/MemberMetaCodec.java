@@ -2,6 +2,7 @@ package dev.metallbj.speaker.memberlist.meta;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.memberlist.wire.Bytes;
@@ -45,12 +46,15 @@ public final class MemberMetaCodec {
     private static final int SERVICES_FIRST = 4;
     private static final int HOMES = 5;
     private static final int STANDS_IN = 6;
+    private static final int CONTEST_REVISION = 7;
+    private static final int ADDRESS = 8;
 
     private static final int ANNOUNCED_ALONE = 1;
     private static final int TRUNCATED = 2;
     private static final int STARTING = 4;
     private static final int REPLACED = 8;
     private static final int OPEN = 16;
+    private static final int HOLDS_IPS = 32;
 
     private static final int HOMES_LENGTH = 2 * Long.BYTES;
     private static final int DIGEST = 4;
@@ -84,6 +88,7 @@ public final class MemberMetaCodec {
         // What is left out is known at the end only, and stands in front, where a cut would not reach it.
         int end = writeHomes(buffer, HEAD + FLAGS_FIELD, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
+        end = writeContestRevision(buffer, end, meta.takeovers().contestRevision());
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
         for (Interface one : meta.interfaces()) {
@@ -97,13 +102,15 @@ public final class MemberMetaCodec {
         }
         end = writeServicesFirst(buffer, end, meta.servicesFirst());
         end = writeReach(buffer, end, listed);
+        end = writeAddresses(buffer, end, listed);
         buffer[HEAD] = FLAGS;
         buffer[HEAD + 1] = 1;
         buffer[HEAD + 2] = (byte) ((meta.announcedAlone() ? ANNOUNCED_ALONE : 0)
                 | (truncated ? TRUNCATED : 0)
                 | (meta.starting() ? STARTING : 0)
                 | (meta.absence().isReplaced() ? REPLACED : 0)
-                | (meta.homes().isOpen() ? OPEN : 0));
+                | (meta.homes().isOpen() ? OPEN : 0)
+                | (meta.takeovers().holdsIps() ? HOLDS_IPS : 0));
         return Bytes.of(buffer, 0, end);
     }
 
@@ -142,6 +149,34 @@ public final class MemberMetaCodec {
         target[at + 1] = HOMES_LENGTH;
         ByteBuffer.wrap(target).position(at + FIELD_HEAD).putLong(homes.since()).putLong(homes.seen());
         return at + FIELD_HEAD + HOMES_LENGTH;
+    }
+
+    private static int writeContestRevision(byte[] target, int at, long revision) {
+        return revision == 0
+                ? at
+                : ByteBuffer.wrap(target)
+                        .position(at)
+                        .put((byte) CONTEST_REVISION)
+                        .put((byte) Long.BYTES)
+                        .putLong(revision)
+                        .position();
+    }
+
+    private static int writeAddresses(byte[] target, int from, List<Interface> interfaces) {
+        ByteBuffer buffer = ByteBuffer.wrap(target).position(from);
+        for (int i = 0; i < interfaces.size(); i++) {
+            Optional<IpAddress> address = interfaces.get(i).address();
+            int length = 1 + address.map(ip -> ip.family().byteLength()).orElse(0);
+            if (address.isPresent() && buffer.remaining() >= FIELD_HEAD + length) {
+                buffer.put((byte) ADDRESS).put((byte) length).put((byte) i);
+                if (address.get().isV4()) {
+                    buffer.putInt(address.get().v4Bits());
+                } else {
+                    buffer.putLong(address.get().high()).putLong(address.get().low());
+                }
+            }
+        }
+        return buffer.position();
     }
 
     private static int writeStandsIn(byte[] target, int at, Map<Integer, Integer> nodes) {
@@ -230,6 +265,9 @@ public final class MemberMetaCodec {
         private boolean starting;
         private boolean replaced;
         private boolean open;
+        private boolean holdsIps;
+        private long contestRevision;
+        private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private long homesSince;
         private long homesSeen;
         private final Map<Integer, Integer> standsInFor = new HashMap<>();
@@ -247,9 +285,10 @@ public final class MemberMetaCodec {
             truncated |= at < bytes.length;
             int newest = Byte.toUnsignedInt(bytes[NEWEST_AT]);
             int inUse = Math.min(Byte.toUnsignedInt(bytes[IN_USE_AT]), newest);
-            for (int i = 0; i < Math.min(interfaces.size(), reaches.size()); i++) {
+            for (int i = 0; i < interfaces.size(); i++) {
                 Interface one = interfaces.get(i);
-                interfaces.set(i, new Interface(one.name(), one.mac(), reaches.get(i)));
+                Optional<Reach> reach = i < reaches.size() ? reaches.get(i) : Optional.empty();
+                interfaces.set(i, new Interface(one.name(), one.mac(), reach, Optional.ofNullable(addresses.get(i))));
             }
             return new MemberMeta(
                     newest,
@@ -260,7 +299,8 @@ public final class MemberMetaCodec {
                     starting,
                     servicesFirst,
                     new Homes(homesSince, open, homesSeen),
-                    new Absence(replaced, standsInFor));
+                    new Absence(replaced, standsInFor),
+                    new MemberMeta.Takeovers(holdsIps, contestRevision));
         }
 
         private int length(int at) {
@@ -275,6 +315,11 @@ public final class MemberMetaCodec {
                 starting |= (bytes[at] & STARTING) != 0;
                 replaced |= (bytes[at] & REPLACED) != 0;
                 open |= (bytes[at] & OPEN) != 0;
+                holdsIps |= (bytes[at] & HOLDS_IPS) != 0;
+            } else if (tag == CONTEST_REVISION && length >= Long.BYTES) {
+                contestRevision = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == ADDRESS) {
+                readAddress(at, length);
             } else if (tag == REACH) {
                 reaches.add(length == 0 ? Optional.empty() : Optional.of(readReach(at, length)));
             } else if (tag == SERVICES_FIRST) {
@@ -292,6 +337,17 @@ public final class MemberMetaCodec {
                 }
             } else if (tag == INTERFACE) {
                 readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);
+            }
+        }
+
+        private void readAddress(int at, int length) {
+            ByteBuffer value = ByteBuffer.wrap(bytes);
+            if (length == 1 + IpFamily.IPV4.byteLength()) {
+                addresses.put(Byte.toUnsignedInt(bytes[at]), IpAddress.ofV4(value.getInt(at + 1)));
+            } else if (length == 1 + IpFamily.IPV6.byteLength()) {
+                addresses.put(
+                        Byte.toUnsignedInt(bytes[at]),
+                        new IpAddress(value.getLong(at + 1), value.getLong(at + 1 + Long.BYTES)));
             }
         }
 

@@ -2,7 +2,6 @@ package dev.metallbj.speaker.announce.decide;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision.Announce;
@@ -23,9 +22,9 @@ class ElectionsTest {
     private static final int NODES = 500;
     private static final int DEAD = 300;
 
-    /** Of 500 nodes 300 have lost their power at once; each of them may still answer, and so has to be asked. */
+    /** Of 500 nodes 300 have lost their power at once; each of them may still reply. */
     @Test
-    void whoRanksBeforeANodeIsKnownOfManyNodesToo() {
+    void deadNodeThatRepliesIsRankedInALargeCluster() {
         FakeCluster cluster = new FakeCluster();
         for (int i = 0; i < NODES; i++) {
             cluster.node("node-" + i, Map.of());
@@ -34,19 +33,17 @@ class ElectionsTest {
         ServiceView view = requireNonNull(cluster.services.get("default/web"));
         List<String> order =
                 NodeOrder.of(IpAddress.parse(ADDRESS), cluster.nodes.keySet()).nodes();
-        Set<String> dead = new HashSet<>(order.subList(0, DEAD));
         Set<String> live = new HashSet<>(order.subList(DEAD, NODES));
         Elections elections = new Elections(cluster);
         elections.follow(new NodeSnapshot(cluster.nodes(), Members.of(live), false, RuleSet.SET_1));
-        ServiceState known = elections.newState(view);
+        ServiceState known = elections.newState("default/web", view);
         elections.prepare(known, view);
 
         String first = order.get(DEAD);
-        assertEquals(first, ((Announce) elections.decide(known, view, Set.of())).winner());
-        Announce wider = (Announce) elections.decide(known, view, dead);
-        assertEquals(order.getFirst(), wider.winner());
-        assertTrue(wider.ranking().size() < DEAD, "the ranking has only the first");
-        assertEquals(order.subList(0, DEAD), elections.before(first, wider, known, view, dead));
-        assertEquals(order.subList(0, 1), elections.before(order.get(1), wider, known, view, dead));
+        assertEquals(first, ((Announce) elections.decide(known, view, Ownership.NOBODY)).winner());
+        for (String dead : List.of(order.getFirst(), order.get(DEAD - 1))) {
+            Announce wider = (Announce) elections.decide(known, view, dead);
+            assertEquals(List.of(dead, first), wider.ranking().subList(0, 2));
+        }
     }
 }

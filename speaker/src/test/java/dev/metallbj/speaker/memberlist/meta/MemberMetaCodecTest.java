@@ -64,7 +64,22 @@ final class MemberMetaCodecTest {
                                 false,
                                 Set.of(),
                                 new Homes(0x102, true, 0x304),
-                                new Absence(true, Map.of(Absence.digest("node-1"), 120)))),
+                                new Absence(true, Map.of(Absence.digest("node-1"), 120)),
+                                MemberMeta.Takeovers.NONE)),
+                Arguments.of(
+                        "6d6c6a 01 04 04  01 01 20  07 08 0000000000000506  02 0a 02005e005301 65746830  08 05 00 c6336407",
+                        new MemberMeta(
+                                4,
+                                4,
+                                false,
+                                List.of(new Interface(
+                                        "eth0", MAC, Optional.empty(), Optional.of(IpAddress.parse("198.51.100.7")))),
+                                false,
+                                false,
+                                Set.of(),
+                                Homes.NOTHING,
+                                Absence.NOTHING,
+                                new MemberMeta.Takeovers(true, 0x506))),
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
                         new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),
@@ -90,7 +105,7 @@ final class MemberMetaCodecTest {
                 Arguments.of("the head alone", "6d6c6a 01 03 02", plain),
                 Arguments.of("a newer format", "6d6c6a 09 03 02  01 01 00", plain),
                 Arguments.of("an unknown tag", "6d6c6a 01 03 02  7f 03 010203  01 01 00", plain),
-                Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 e0", plain),
+                Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 c0", plain),
                 Arguments.of("longer flags", "6d6c6a 01 03 02  01 03 00ffff", plain),
                 Arguments.of("empty flags", "6d6c6a 01 03 02  01 00", plain),
                 Arguments.of("flags twice", "6d6c6a 01 03 02  01 01 02  01 01 00", cut),

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.memberlist.meta;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.memberlist.wire.Bytes;
@@ -44,7 +45,11 @@ final class MemberMetaFuzzTest {
                 assertEquals(withoutReach(meta), withoutReach(back));
             }
             for (Interface one : back.interfaces()) {
-                assertTrue(one.reach().isEmpty() || meta.interfaces().contains(one));
+                assertTrue(meta.interfaces().stream()
+                        .anyMatch(sent -> sent.mac().equals(one.mac())
+                                && sent.name().equals(one.name())
+                                && (one.reach().isEmpty() || one.reach().equals(sent.reach()))
+                                && (one.address().isEmpty() || one.address().equals(sent.address()))));
             }
             assertTrue(meta.servicesFirst().containsAll(back.servicesFirst()));
             assertEquals(meta.newestRules(), back.newestRules());
@@ -89,7 +94,8 @@ final class MemberMetaFuzzTest {
                 meta.starting(),
                 Set.of(),
                 meta.homes(),
-                meta.absence());
+                meta.absence(),
+                meta.takeovers());
     }
 
     private byte[] mutated(byte[] bytes) {
@@ -110,7 +116,8 @@ final class MemberMetaFuzzTest {
         List<Interface> interfaces = new ArrayList<>();
         for (int i = random.nextInt(random.nextBoolean() ? 4 : 40); i > 0; i--) {
             MacAddress mac = new MacAddress(random.nextLong() >>> 16);
-            interfaces.add(new Interface(name(), mac, random.nextBoolean() ? Optional.empty() : Optional.of(reach())));
+            interfaces.add(new Interface(
+                    name(), mac, random.nextBoolean() ? Optional.empty() : Optional.of(reach()), address()));
         }
         int newest = 1 + random.nextInt(255);
         Set<Integer> servicesFirst = new HashSet<>();
@@ -128,7 +135,16 @@ final class MemberMetaFuzzTest {
                 random.nextBoolean()
                         ? Homes.NOTHING
                         : new Homes(random.nextLong(), random.nextBoolean(), random.nextLong()),
-                random.nextBoolean() ? Absence.NOTHING : absence());
+                random.nextBoolean() ? Absence.NOTHING : absence(),
+                new MemberMeta.Takeovers(random.nextBoolean(), random.nextBoolean() ? 0 : random.nextLong()));
+    }
+
+    private Optional<IpAddress> address() {
+        return switch (random.nextInt(3)) {
+            case 0 -> Optional.of(IpAddress.ofV4(random.nextInt()));
+            case 1 -> Optional.of(new IpAddress(0x2001_0db8_0000_0000L, random.nextLong()));
+            default -> Optional.empty();
+        };
     }
 
     private Absence absence() {
