@@ -153,7 +153,7 @@ public final class Announcer {
         Observed before = seen;
         seen = observe(group, now);
         follow(before);
-        hear();
+        hear(before.now());
         Decided decided = decide(before);
         long written = around.nanoTime().getAsLong();
         if (fence.isOpen(written)) {
@@ -242,8 +242,10 @@ public final class Announcer {
         }
     }
 
-    private void hear() {
+    private void hear(long previousTurn) {
         around.inbox().drainTestimonies(stages.planner().standIns()::testified);
+        // Their earliest possible time applies. Otherwise a dead node's last claim would look like a sign of life.
+        around.inbox().drainObserved(claim -> stages.listener().hear(claim, seen.links(), previousTurn));
         List<Claim> claims = new ArrayList<>();
         around.inbox().drainClaims(claims);
         for (Claim claim : claims) {

@@ -135,11 +135,15 @@ public final class Inbox {
         }
     }
 
-    /** Moves the claims. */
-    void drainClaims(Collection<Claim> target) {
+    /** Passes on the claims that did not wake the loop. They arrived at some time since the previous call. */
+    void drainObserved(Consumer<Claim> target) {
         for (Target key : observed.keySet()) {
-            Optional.ofNullable(observed.remove(key)).ifPresent(target::add);
+            Optional.ofNullable(observed.remove(key)).ifPresent(target);
         }
+    }
+
+    /** Moves the other claims. */
+    void drainClaims(Collection<Claim> target) {
         claims.drainTo(target);
     }
 }

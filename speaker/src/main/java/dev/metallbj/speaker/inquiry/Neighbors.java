@@ -86,7 +86,7 @@ public final class Neighbors {
             neighbor.nextAudit = now + FIRST_AUDIT_DELAY;
         }
         neighbor.mac = mac;
-        neighbor.heardAt = now;
+        neighbor.heardAt = Math.max(neighbor.heardAt, now);
         neighbor.reachability = Reachability.REPLYING;
         neighbor.unansweredAudits = 0;
         interfaceHeardAt.put(neighbor.interfaceName, now);

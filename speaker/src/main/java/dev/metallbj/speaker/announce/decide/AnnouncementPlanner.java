@@ -36,6 +36,9 @@ import java.util.stream.Collectors;
  * their states into a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class AnnouncementPlanner {
+    /** After a switch restart, nodes regain their links one by one. What the first ones take, they give back. */
+    private static final long LINK_RECOVERY_PERIOD = Duration.ofSeconds(5).toNanos();
+
     private final String node;
     private final PlanningContext context;
     private final Elections elections;
@@ -54,6 +57,7 @@ public final class AnnouncementPlanner {
     private Set<String> watched = Set.of();
     private boolean watchedChanged;
     private boolean started;
+    private long linkRecoveredAt = Long.MIN_VALUE / 2;
 
     /**
      * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
@@ -106,6 +110,9 @@ public final class AnnouncementPlanner {
         context.mayTakeOver = mayTakeOver;
         Group before = context.group;
         if (!group.equals(before) || !open.equals(context.open)) {
+            if (started && !context.open.names().containsAll(open.names())) {
+                linkRecoveredAt = now;
+            }
             context.open = open;
             context.neighbors.follow(group);
             context.follow(group);
@@ -351,7 +358,8 @@ public final class AnnouncementPlanner {
         boolean away = owner.equals(node)
                 && elections.rules().homes()
                 && view.home().filter(home -> home.name().equals(node)).isEmpty();
-        updateTakenOver(service, away, current.ips().isEmpty());
+        updateTakenOver(
+                service, away, current.ips().isEmpty() || current.standIn().isPresent(), situation.now());
         return new Announce(
                 coverage,
                 unanswerable,
@@ -431,14 +439,16 @@ public final class AnnouncementPlanner {
                 ips.equals(service.placedIps) ? service.placedIps : ips, allowed, limits, releasing, standIn);
     }
 
-    private void updateTakenOver(ServiceState service, boolean away, boolean acquired) {
-        Origin origin = service.origin;
-        boolean ownerWasGone =
-                origin.cause() == Cause.FAILOVER || origin.cause() == Cause.DRAIN && !elections.isLive(origin.from());
+    private void updateTakenOver(ServiceState service, boolean away, boolean acquired, long now) {
         if (!away) {
             takenOver.remove(service.name);
-        } else if (ownerWasGone || acquired && !service.winner.equals(node)) {
-            takenOver.add(service.name);
+        } else if (acquired && now - linkRecoveredAt > LINK_RECOVERY_PERIOD) {
+            Origin origin = service.origin;
+            boolean ownerWasGone = origin.cause() == Cause.FAILOVER
+                    || origin.cause() == Cause.DRAIN && !elections.isLive(origin.from());
+            if (ownerWasGone || !service.winner.equals(node)) {
+                takenOver.add(service.name);
+            }
         }
     }
 

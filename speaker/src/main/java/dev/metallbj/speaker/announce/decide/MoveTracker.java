@@ -48,7 +48,10 @@ final class MoveTracker {
     private OptionalLong lastHeardIfFailed(ServiceState service, String node) {
         Group.Peer peer = context.group.peers().get(node);
         if (peer != null && peer.status() == Status.DEAD) {
-            return OptionalLong.of(Math.max(peer.heardAt(), context.standIns.heardAt(node)));
+            long byGossipOrKernel = Math.max(peer.heardAt(), context.standIns.heardAt(node));
+            return OptionalLong.of(service.interfaceNames().stream()
+                    .mapToLong(name -> context.neighbors.heardAt(node, name))
+                    .reduce(byGossipOrKernel, Math::max));
         }
         return service.interfaceNames().stream()
                 .filter(name -> context.neighbors.isLive(node) && context.neighbors.isSilent(node, name))
