@@ -43,6 +43,7 @@ import dev.metallbj.speaker.link.InterfaceExcludes;
 import dev.metallbj.speaker.link.LinkMonitor;
 import dev.metallbj.speaker.link.Neighbours;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
+import dev.metallbj.speaker.report.GossipReporter;
 import dev.metallbj.speaker.report.SpeakerReports;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -136,6 +137,9 @@ public final class Speaker {
             SpeakerGossip files = new SpeakerGossip(flags, client, namespace);
             agent = Optional.of(files.connect(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
         }
+        GossipReporter election =
+                reports.reportElection(flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB), flags.get(SpeakerFlags.ML_BIND_PORT));
+        agent.ifPresent(member -> member.observe(election::changed));
         Gossip gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
 

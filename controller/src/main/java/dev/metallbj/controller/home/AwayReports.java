@@ -4,12 +4,12 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.Informers;
+import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.report.ServicesAwayFromHome;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +21,7 @@ final class AwayReports implements AutoCloseable {
 
     private final Selection<ConfigurationState> states;
     private final Informers watch;
+    private final ObjectCache<ConfigurationState> cache;
     private final Consumer<String> listener;
     /** By the name of the object; only those that name any. */
     private final Map<String, String> messages = new ConcurrentHashMap<>();
@@ -35,12 +36,16 @@ final class AwayReports implements AutoCloseable {
         this.listener = listener;
         states = Selection.in(namespace, ConfigurationState.class).with(SPEAKERS);
         watch = new Informers(client);
-        watch.add(states, AwayReports::trim, this::stateChanged);
+        cache = watch.add(states, AwayReports::trim, this::stateChanged);
     }
 
     /** Begins to watch; returns at once. */
     void start(WatchRights rights) {
         rights.whenGranted(states, "home nodes are not updated when other nodes take over their IPs", watch::start);
+    }
+
+    ObjectCache<ConfigurationState> cache() {
+        return cache;
     }
 
     /** Names of the objects that name any Service. Any thread. */
@@ -71,21 +76,17 @@ final class AwayReports implements AutoCloseable {
 
     private static String message(ConfigurationState state) {
         ConfigurationState.Status status = state.getStatus();
-        return status == null || status.conditions().isEmpty()
+        return status == null
                 ? ""
-                : status.conditions().getFirst().message();
-    }
-
-    /** A thousand speakers say that the configuration is good. */
-    private static void trim(ConfigurationState state) {
-        ConfigurationState.Status status = state.getStatus();
-        List<ConfigurationState.Condition> ours = status == null
-                ? List.of()
                 : status.conditions().stream()
                         .filter(one -> one.type().equals(ServicesAwayFromHome.TYPE)
                                 && one.status() == ConfigurationState.ConditionStatus.TRUE)
-                        .toList();
-        state.setStatus(new ConfigurationState.Status(ConfigurationState.Result.UNKNOWN, "", ours));
+                        .map(ConfigurationState.Condition::message)
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static void trim(ConfigurationState state) {
         state.getMetadata().setLabels(Map.of());
     }
 

@@ -104,6 +104,10 @@ final class SpeakerPod extends SlimObject implements Namespaced {
 
     /** Since when it is ready, or not; else when it was made, and {@link Instant#EPOCH} when neither is known. */
     Instant since() {
+        String deleted = getMetadata().getDeletionTimestamp();
+        if (ready && deleted != null) {
+            return Times.parse(deleted);
+        }
         String created = getMetadata().getCreationTimestamp();
         return Times.parse(since.isEmpty() ? created : since);
     }

@@ -3,7 +3,9 @@ package dev.metallbj.controller.home;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.overview.seen.SeenSpeaker;
+import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.Change;
+import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.report.BoundedText;
@@ -66,6 +68,11 @@ public final class SpeakerWatch implements AutoCloseable {
     /** The same as long as no Pod of a speaker and no advertisement has come, changed or gone. Any thread. */
     public long changes() {
         return announcers.changes();
+    }
+
+    /** Returns the cache of the speakers' ConfigurationStates. Any thread. */
+    public ObjectCache<ConfigurationState> states() {
+        return reports.cache();
     }
 
     /** The nodes for which {@link #awayFromHome} names Services. Any thread. */

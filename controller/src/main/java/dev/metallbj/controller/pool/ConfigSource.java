@@ -62,11 +62,12 @@ public final class ConfigSource<P extends HasMetadata> {
     private final AtomicLong changes = new AtomicLong();
     private volatile @Nullable SharedEventSource<IPAddressPool, P> pools;
     private volatile @Nullable SharedEventSource<Namespace, P> namespaces;
+    private volatile Optional<Config> inForce = Optional.empty();
+    private volatile String complaint = "";
+
     // From here on: the reconciler's thread only.
     private Optional<Listener> listener = Optional.empty();
-    private Optional<Config> inForce = Optional.empty();
     private Map<String, Map<String, String>> labelsInForce = Map.of();
-    private String complaint = "";
 
     /**
      * Without caches yet.
@@ -136,6 +137,7 @@ public final class ConfigSource<P extends HasMetadata> {
             case ParsedConfig.Valid valid -> accept(valid, listener.get());
             case ParsedConfig.Invalid invalid -> refuse(invalid);
         }
+        changes.incrementAndGet();
     }
 
     private void accept(ParsedConfig.Valid valid, Listener told) {
@@ -170,6 +172,16 @@ public final class ConfigSource<P extends HasMetadata> {
                         inForce.isPresent()
                                 ? "the pool configuration is invalid; the last valid configuration" + " stays in effect"
                                 : "the pool configuration is invalid; no Service is updated until" + " it is fixed");
+    }
+
+    /** Returns the last valid configuration, which has pools but no advertisements. Any thread. */
+    public Optional<Config> inForce() {
+        return inForce;
+    }
+
+    /** Returns why the latest pools were rejected, or an empty string if they are valid. Any thread. */
+    public String error() {
+        return complaint;
     }
 
     /** All pools as last seen, whether they can be used or not; none before they are watched. Any thread. */

@@ -3,7 +3,7 @@ package dev.metallbj.controller.service;
 import java.util.Locale;
 
 /** What is said about an annotation with one of our prefixes that means nothing to us: most are one of ours, misspelt. */
-final class UnknownAnnotation {
+public final class UnknownAnnotation {
     /** Share of the characters that two names must have in common, in one order, to be taken for one. */
     private static final double ALIKE = 0.5;
 
@@ -11,6 +11,11 @@ final class UnknownAnnotation {
 
     /** @param key with the prefix */
     static ServiceEvent event(String key) {
+        return ServiceEvent.warning("UnknownAnnotation", message(key));
+    }
+
+    /** Describes the annotation with this key, and suggests the one that was probably meant. Any thread. */
+    public static String message(String key) {
         String name = plain(key.substring(key.indexOf('/') + 1));
         String nearest = "";
         double best = ALIKE;
@@ -21,14 +26,12 @@ final class UnknownAnnotation {
                 nearest = known;
             }
         }
-        return ServiceEvent.warning(
-                "UnknownAnnotation",
-                "The annotation " + key + " is unknown and has no effect; "
-                        + (nearest.isEmpty()
-                                ? "the known annotations are "
-                                        + ServiceAnnotations.PREFIX
-                                        + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.FOR_USERS)
-                                : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?"));
+        return "The annotation " + key + " is unknown and has no effect; "
+                + (nearest.isEmpty()
+                        ? "the known annotations are "
+                                + ServiceAnnotations.PREFIX
+                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.FOR_USERS)
+                        : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
     }
 
     /** Capitals and what stands between words are what people mix up most. */

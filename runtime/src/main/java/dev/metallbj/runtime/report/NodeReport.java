@@ -6,24 +6,29 @@ import dev.metallbj.crd.ConfigurationState.ConditionStatus;
 import dev.metallbj.text.Unseen;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What only a node can see, as its speaker says it in the conditions of its ConfigurationState (behaviour 1.4): a condition for the version, one for the
- * links, and one for each kind of problem while there is any. All of them are True: MetalLB takes a False one for a configuration that cannot be used. Pure.
+ * The facts that only a node's speaker knows, as conditions of its ConfigurationState (behaviour 1.4): the version, the
+ * interfaces, the election inputs, and one condition per kind of problem. All conditions are True, because MetalLB treats
+ * a False condition as an invalid configuration. Immutable.
  *
- * @param version of the speaker; empty = not said
- * @param links on which it may announce, or could if they were up
- * @param problems that are there at present
+ * @param version the speaker's version; empty if not reported
+ * @param links the interfaces that the speaker may announce on, whether up or down
+ * @param problems the current problems
+ * @param election empty for a speaker that does not report its election inputs
  */
-public record NodeReport(String version, List<Link> links, List<Problem> problems) {
-    /** Nothing is said, as by a speaker of another version. */
+public record NodeReport(String version, List<Link> links, List<Problem> problems, Optional<ElectionReport> election) {
+    /** An empty report, as from a MetalLB speaker. */
     public static final NodeReport NONE = new NodeReport("", List.of(), List.of());
 
     private static final String VERSION_TYPE = "speakerVersion";
@@ -36,6 +41,11 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     /** Of one kind: a node that is cut off misses all the others. */
     private static final int MOST_SUBJECTS = 20;
 
+    /** Suffix of the condition that lists the subjects beyond {@link #MOST_SUBJECTS}, without their messages. */
+    private static final String SUBJECTS_SUFFIX = "Subjects";
+
+    private static final int MAX_SUBJECTS_LENGTH = 32_000;
+    private static final String OTHERS = "others";
     private static final int MOST_CHARACTERS = 500;
     private static final String AFTER_SUBJECT = ": ";
     private static final String BEFORE_REMEDY = "\n  ";
@@ -44,6 +54,11 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     public NodeReport {
         links = List.copyOf(links);
         problems = List.copyOf(problems);
+    }
+
+    /** Creates a report without election inputs. */
+    public NodeReport(String version, List<Link> links, List<Problem> problems) {
+        this(version, links, problems, Optional.empty());
     }
 
     /**
@@ -101,20 +116,34 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     List<Statement> statements() {
         List<Statement> all = new ArrayList<>();
         if (!version.isEmpty()) {
-            all.add(new Statement(VERSION_TYPE, ConditionStatus.TRUE, REPORTED, bounded(version)));
+            all.add(reported(VERSION_TYPE, bounded(version)));
         }
         if (!links.isEmpty()) {
             String names = String.join(
                     ", ", links.stream().limit(MOST_LINKS).map(Link::text).toList());
-            all.add(new Statement(LINKS_TYPE, ConditionStatus.TRUE, REPORTED, names));
+            all.add(reported(LINKS_TYPE, names));
         }
+        election.ifPresent(report -> all.addAll(report.statements()));
         // In one order, whatever the order of finding: what is the same is not written again.
         Map<String, TreeMap<String, Problem>> kinds = new TreeMap<>();
         for (Problem one : problems) {
             kinds.computeIfAbsent(one.kind(), _ -> new TreeMap<>()).put(one.subject(), one);
         }
-        kinds.forEach((kind, bySubject) -> all.add(statement(kind, bySubject.values())));
+        kinds.forEach((kind, bySubject) -> {
+            all.add(statement(kind, bySubject.values()));
+            String rest = bySubject.keySet().stream()
+                    .skip(MOST_SUBJECTS)
+                    .map(NodeReport::bounded)
+                    .collect(Collectors.joining("\n"));
+            if (!rest.isEmpty() && rest.length() <= MAX_SUBJECTS_LENGTH) {
+                all.add(reported(kind + SUBJECTS_SUFFIX, rest));
+            }
+        });
         return all;
+    }
+
+    static Statement reported(String type, String message) {
+        return new Statement(type, ConditionStatus.TRUE, REPORTED, message);
     }
 
     private static Statement statement(String kind, Collection<Problem> some) {
@@ -123,7 +152,7 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
                 some.stream().limit(MOST_SUBJECTS).map(Problem::line).toList());
         if (some.size() > MOST_SUBJECTS) {
             String more = (some.size() - MOST_SUBJECTS) + " more with the same problem";
-            lines.add(new Problem(first.severity(), kind, "others", more, first.remedy()).line());
+            lines.add(new Problem(first.severity(), kind, OTHERS, more, first.remedy()).line());
         }
         return new Statement(kind, ConditionStatus.TRUE, first.severity().reason, String.join("\n", lines));
     }
@@ -137,10 +166,12 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         String version = "";
         List<Link> links = List.of();
         List<Problem> problems = new ArrayList<>();
+        Map<String, String> messages = new HashMap<>();
         for (Condition one : status == null ? List.<Condition>of() : status.conditions()) {
             if (one.status() != ConditionStatus.TRUE) {
                 continue;
             }
+            messages.put(one.type(), one.message());
             switch (one.type()) {
                 case VERSION_TYPE -> version = one.message();
                 case LINKS_TYPE -> links = links(one.message());
@@ -149,7 +180,20 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
                             .ifPresent(severity -> problems.addAll(problems(severity, one.type(), one.message())));
             }
         }
-        return new NodeReport(version, links, problems);
+        return new NodeReport(
+                version,
+                links,
+                problems.stream().flatMap(problem -> expand(problem, messages)).toList(),
+                ElectionReport.parse(messages));
+    }
+
+    /** Replaces the summary of the remaining subjects with one problem per subject. Their text is empty. */
+    private static Stream<Problem> expand(Problem problem, Map<String, String> messages) {
+        String subjects = messages.get(problem.kind() + SUBJECTS_SUFFIX);
+        return subjects == null || !problem.subject().equals(OTHERS)
+                ? Stream.of(problem)
+                : subjects.lines()
+                        .map(subject -> new Problem(problem.severity(), problem.kind(), subject, "", problem.remedy()));
     }
 
     private static List<Link> links(String message) {

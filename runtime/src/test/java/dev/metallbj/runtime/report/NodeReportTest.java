@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.ConfigurationState.Condition;
 import dev.metallbj.crd.ConfigurationState.ConditionStatus;
@@ -16,7 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +66,40 @@ class NodeReportTest {
                 List.of(new Problem(Severity.ERROR, "A", "x", "one\\u000ab: two\\u000a  three", "\\u001b[31m")),
                 NodeReport.of(written(new NodeReport("", List.of(), List.of(odd))))
                         .problems());
+    }
+
+    @Test
+    void electionInputsRoundTrip() {
+        ElectionReport election = new ElectionReport(
+                3,
+                true,
+                7946,
+                false,
+                true,
+                List.of(
+                        new ElectionReport.UsableInterface(
+                                "eth0",
+                                Set.of(IpFamily.IPV4, IpFamily.IPV6),
+                                List.of(
+                                        NetworkDigest.containing(IpAddress.parse("192.0.2.1"), 24),
+                                        NetworkDigest.containing(IpAddress.parse("2001:db8::1"), 64))),
+                        new ElectionReport.UsableInterface("eth1", Set.of(), List.of())),
+                Map.of("n2", Instant.parse("2026-01-01T10:00:00Z"), "n3", Instant.parse("2026-01-01T10:00:05Z")));
+        NodeReport report = new NodeReport("1.0.0", List.of(), List.of(), Optional.of(election));
+        assertEquals(report, NodeReport.of(written(report)));
+    }
+
+    @Test
+    void everySubjectOfAWidespreadProblemIsReported() {
+        List<Problem> conflicts = IntStream.range(100, 400)
+                .mapToObj(
+                        number -> new Problem(Severity.ERROR, "AddressConflict", "2001:db8::" + number, "text", "fix"))
+                .toList();
+        assertEquals(
+                conflicts.stream().map(Problem::subject).toList(),
+                NodeReport.of(written(new NodeReport("", List.of(), conflicts))).problems().stream()
+                        .map(Problem::subject)
+                        .toList());
     }
 
     @Test

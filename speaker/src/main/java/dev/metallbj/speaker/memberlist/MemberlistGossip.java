@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private final Stops stops = new Stops(System.nanoTime());
     private final MemberlistAgent agent;
     private volatile Seen seen;
+    private volatile Optional<MemberMeta> own = Optional.empty();
+    private volatile BiConsumer<MemberMeta, Group> observer = (_, _) -> {};
 
     /** What the agent has published, and what that is for us. */
     private record Seen(View view, Group group) {}
@@ -79,6 +82,16 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     /** Starts the thread; once. Until {@link #open} it only turns. */
     public void start() {
         agent.start();
+    }
+
+    /** Calls the observer whenever this speaker's metadata or the members change. The observer must not block. */
+    public void observe(BiConsumer<MemberMeta, Group> observer) {
+        this.observer = observer;
+    }
+
+    /** Synchronized because two threads call it, and the older state must not arrive last. */
+    private synchronized void notifyObserver() {
+        own.ifPresent(meta -> observer.accept(meta, group()));
     }
 
     /** The speaker Pods changed. They are read at {@link #open} too. */
@@ -164,6 +177,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     @Override
     public void describe(MemberMeta meta) {
         agent.describe(MemberMetaCodec.encode(meta));
+        own = Optional.of(meta);
+        notifyObserver();
     }
 
     @Override
@@ -234,6 +249,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
             Group group = group();
             stops.countAbove(group.hasLive() ? group.fenceNanos() : Stops.HARMLESS);
             ports.onChange().run();
+            notifyObserver();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.report;
 
 import dev.metallbj.runtime.report.BatchedWrites;
+import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.NodeReport.Link;
 import dev.metallbj.runtime.report.NodeReport.Problem;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -17,13 +19,14 @@ import java.util.function.Consumer;
  */
 final class NodeReports {
     /** A network plugin may make an interface for each Pod, and a cable may be loose. */
-    private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final Duration PERIOD = Duration.ofSeconds(3);
 
     private final String version;
     private final BatchedWrites.Machine machine;
     private final Consumer<NodeReport> listener;
     private final Map<Source, List<Problem>> problems = new EnumMap<>(Source.class);
     private List<Link> links = List.of();
+    private Optional<ElectionReport> election = Optional.empty();
     private NodeReport told = NodeReport.NONE;
     private boolean waits;
     private long notBefore;
@@ -46,6 +49,11 @@ final class NodeReports {
         changed();
     }
 
+    void election(ElectionReport report, List<Problem> blockedPeers) {
+        election = Optional.of(report);
+        problems(Source.OWNERSHIP_PROBES, blockedPeers);
+    }
+
     private void changed() {
         if (!waits) {
             long wait = notBefore - machine.nanos().getAsLong();
@@ -62,7 +70,7 @@ final class NodeReports {
         waits = false;
         List<Problem> all = new ArrayList<>();
         problems.values().forEach(all::addAll);
-        NodeReport now = new NodeReport(version, links, all);
+        NodeReport now = new NodeReport(version, links, all, election);
         if (!now.equals(told)) {
             told = now;
             notBefore = machine.nanos().getAsLong() + PERIOD.toNanos();

@@ -5,6 +5,7 @@ public enum Source {
     /** The files that gossip is set up by. */
     GOSSIP_FILES,
     GOSSIP,
+    OWNERSHIP_PROBES,
     DATA_PATH,
     ANNOUNCER
 }

@@ -50,6 +50,7 @@ public final class SpeakerReports implements AnnouncedServices {
     private final AtomicBoolean awayTold = new AtomicBoolean();
     private final NodeReports nodeReports;
     private final ClientMetrics metrics;
+    private volatile Optional<GossipReporter> gossip = Optional.empty();
     private boolean begun;
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
@@ -91,6 +92,18 @@ public final class SpeakerReports implements AnnouncedServices {
                 new ConfigurationReport(client, namespace, Component.speaker(node), machine, InstantSource.system());
         this.nodeReports = new NodeReports(version, machine, configuration::node);
         machine.timer().after(LONG_START, this::beginConfiguration);
+    }
+
+    /** Starts to report the election inputs, given the values of the speaker's flags. Call it once. */
+    public GossipReporter reportElection(boolean ignoreExcludeLabel, int gossipPort) {
+        GossipReporter reporter = new GossipReporter(node, ignoreExcludeLabel, gossipPort, machine, nodeReports);
+        gossip = Optional.of(reporter);
+        return reporter;
+    }
+
+    @Override
+    public void deadPeerProbed(String peer, boolean replied) {
+        gossip.ifPresent(reporter -> reporter.probed(peer, replied));
     }
 
     /** The pools and advertisements have been read, and mean this. */

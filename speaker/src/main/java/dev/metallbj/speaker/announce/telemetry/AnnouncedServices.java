@@ -32,6 +32,9 @@ public interface AnnouncedServices {
     /** All that the announcer knows to be wrong at present; told when that has changed. */
     void problems(List<Problem> present);
 
+    /** Reports whether a node that is dead in gossip still replied to an ownership probe for one of its IPs. */
+    default void deadPeerProbed(String peer, boolean replied) {}
+
     /** Every Service has been decided once: what was not told by now is not announced here. */
     void allDecided();
 

@@ -315,6 +315,7 @@ public final class AnnouncementLog {
     }
 
     private void say(Failover failover) {
+        listener.deadPeerProbed(failover.from(), false);
         long millis = millis(failover.silentNanos());
         LOG.atWarn()
                 .addKeyValue("event", "failover")
@@ -380,6 +381,7 @@ public final class AnnouncementLog {
     }
 
     private void say(SplitBrainAvoided avoided) {
+        listener.deadPeerProbed(avoided.other(), true);
         Target target = avoided.target();
         String message = "gossip cannot reach the speaker on node \""
                 + avoided.other()
