@@ -91,6 +91,7 @@ class BgpRoutesIT {
                 "metallb_speaker_announced{ip=\"192.0.2.53\",node=\"node-a\",protocol=\"bgp\",service=\"default/dns\"} 1",
                 this::metrics);
 
+        bgp.awaitText("metallb_bgp_notifications_sent{peer=\"" + frr.address() + ":179\"} 0", this::metrics);
         bgp.objects.delete(
                 "ServiceBGPStatus",
                 bgp.objects.list("ServiceBGPStatus").getFirst().getMetadata().getName());

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.io.Writer;
 
 /**
- * Counters of one name. A series with labels is scraped from its first increment on, as the original does, so that a handle can be made ahead
- * of the hot path; the series of a family without labels is always there once made. Thread-safe.
+ * The counters of one name. A series is exported from its creation, so create it at 0 before its first event: otherwise
+ * {@code increase()} misses that event. Series with an {@code ip} label are the exception. As in MetalLB, they appear
+ * with their first increment, which keeps the scrape small with thousands of idle IPs. Thread-safe.
  */
 public final class CounterFamily extends Family<Counter> {
 
@@ -29,7 +30,7 @@ public final class CounterFamily extends Family<Counter> {
 
     @Override
     boolean isShown(String key, Counter one) {
-        return key.isEmpty() || one.value() > 0;
+        return one.value() > 0 || !shape().labels().contains("ip");
     }
 
     @Override

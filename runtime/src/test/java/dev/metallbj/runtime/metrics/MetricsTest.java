@@ -51,7 +51,13 @@ class MetricsTest {
     }
 
     @Test
-    void aCounterWithLabelsShowsFromItsFirstIncrement() {
+    void aLabeledCounterIsExportedAtZero() {
+        metrics.counter("metallb_bfd_session_down_events", "Help.", "peer").series("192.0.2.1");
+        assertTrue(scrape().contains("metallb_bfd_session_down_events{peer=\"192.0.2.1\"} 0\n"), scrape());
+    }
+
+    @Test
+    void aPerIpCounterIsExportedFromItsFirstIncrement() {
         CounterFamily sent = metrics.counter("metallb_layer2_responses_sent", "Help.", "ip");
         Counter handle = sent.series("198.51.100.1");
         assertEquals("", scrape());

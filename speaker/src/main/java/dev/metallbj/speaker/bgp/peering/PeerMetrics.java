@@ -75,7 +75,13 @@ public final class PeerMetrics {
         up.set(status.isUp() ? 1 : 0, labels(peer));
         announced.set(status.announced(), labels(peer));
         pending.set(status.wanted(), labels(peer));
+        // Counters start at 0, or increase() would miss their first increment.
+        for (Messages messages : List.of(sent, received)) {
+            messages.all().series(labels(peer));
+            messages.byType().values().forEach(family -> family.series(labels(peer)));
+        }
         if (status.peer().bfd().isPresent()) {
+            List.of(bfdSent, bfdReceived, bfdUps, bfdDowns).forEach(family -> family.series(bfdLabels(peer)));
             bfdUp.set(status.bfdUp() ? 1 : 0, bfdLabels(peer));
         } else {
             bfdUp.remove(bfdLabels(peer));
