@@ -498,7 +498,7 @@ spec:
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and has no effect. Use dualStackAddressFamily.
+                description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
@@ -702,7 +702,7 @@ spec:
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and has no effect. Use dualStackAddressFamily.
+                description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
@@ -1936,6 +1936,11 @@ rules:
 - apiGroups: [metallb.io]
   resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
   verbs: [list, watch]
+# Used at shutdown to check whether another speaker will run on the node.
+- apiGroups: [apps]
+  resources: [daemonsets]
+  resourceNames: [metallb-speaker]
+  verbs: [get]
 # Used to read BGPPeer passwords. The Secret names are not known at install time.
 - apiGroups: [""]
   resources: [secrets]
@@ -2134,7 +2139,7 @@ spec:
       - key: node-role.kubernetes.io/control-plane
         operator: Exists
         effect: NoSchedule
-      # The speaker hands over its IPs before it exits.
+      # The speaker hands over its IPs and drains its BGP routes before it exits.
       terminationGracePeriodSeconds: 5
       hostNetwork: true
       containers:

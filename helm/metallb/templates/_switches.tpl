@@ -49,3 +49,18 @@ to a cluster, only the values decide.
 {{- define "metallb.securedMetrics" -}}
 {{- if or (include "metallb.metricsOverHttps" (dict "root" . "component" "controller")) (include "metallb.metricsOverHttps" (dict "root" . "component" "speaker")) }}yes{{ end -}}
 {{- end -}}
+
+{{/*
+Renders the speaker's termination grace period in seconds: the BGP drain time, plus 3 s to check for a successor and
+close the sessions. Layer 2 alone needs 5 s.
+*/}}
+{{- define "metallb.speakerGracePeriod" -}}
+{{- $millis := 0 -}}
+{{- if include "metallb.speaksBgp" . -}}
+{{- $units := dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
+{{- range regexFindAll "[0-9.]+[a-z]+" (toString (.Values.speaker.bgp | default dict).drainTime) -1 -}}
+{{- $millis = addf $millis (mulf (regexFind "[0-9.]+" .) (get $units (regexFind "[a-z]+" .))) -}}
+{{- end -}}
+{{- end -}}
+{{- max 5 (add (ceil (divf $millis 1000) | int) 3) -}}
+{{- end -}}

@@ -226,6 +226,11 @@ rules:
 - apiGroups: [metallb.io]
   resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
   verbs: [list, watch]
+# Used at shutdown to check whether another speaker will run on the node.
+- apiGroups: [apps]
+  resources: [daemonsets]
+  resourceNames: [{{ $fullname }}-speaker]
+  verbs: [get]
 # Used to read BGPPeer passwords. The Secret names are not known at install time.
 - apiGroups: [""]
   resources: [secrets]

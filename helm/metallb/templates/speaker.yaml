@@ -45,8 +45,8 @@ spec:
       {{- toYaml . | nindent 6 }}
       {{- end }}
       {{- end }}
-      # The speaker hands over its IPs before it exits.
-      terminationGracePeriodSeconds: 5
+      # The speaker hands over its IPs and drains its BGP routes before it exits.
+      terminationGracePeriodSeconds: {{ include "metallb.speakerGracePeriod" . }}
       hostNetwork: true
       {{- with .Values.speaker.securityContext }}
       securityContext:

@@ -61,7 +61,7 @@ spec:
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and has no effect. Use dualStackAddressFamily.
+                description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true
@@ -265,7 +265,7 @@ spec:
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
                 x-kubernetes-preserve-unknown-fields: true
               disableMP:
-                description: Deprecated and has no effect. Use dualStackAddressFamily.
+                description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
                 x-kubernetes-preserve-unknown-fields: true

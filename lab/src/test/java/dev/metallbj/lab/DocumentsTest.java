@@ -56,7 +56,7 @@ class DocumentsTest {
             Pattern.compile("events\\.(?:normal|warning)\\(\\s*[a-z.()]+,\\s*\"([^\"]+)\""),
             Pattern.compile("EventRecorder\\.Type\\.(?:NORMAL|WARNING),\\s*\"([^\"]+)\""),
             Pattern.compile("events\\.speaker\\(\\s*\"([^\"]+)\""),
-            Pattern.compile("String (?:ANNOUNCE_FAILED|REASON) = \"([^\"]+)\""),
+            Pattern.compile("String (?:ANNOUNCE_FAILED|[A-Z_]*REASON) = \"([^\"]+)\""),
             Pattern.compile("\\(\\s*\"(Gossip[A-Za-z]+)\",\\s*Severity"));
 
     private static final List<Pattern> LOG_EVENTS = List.of(

@@ -25,6 +25,7 @@ import dev.metallbj.speaker.announce.Inbox;
 import dev.metallbj.speaker.announce.Settings;
 import dev.metallbj.speaker.announce.Startup;
 import dev.metallbj.speaker.announce.Surroundings;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
 import dev.metallbj.speaker.announce.hold.Announcements;
 import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
@@ -47,6 +48,7 @@ import dev.metallbj.speaker.report.GossipReporter;
 import dev.metallbj.speaker.report.SpeakerReports;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -193,8 +195,17 @@ public final class Speaker {
 
         DataPathCheck dataPath = new DataPathCheck(
                 node,
-                new DataPathCheck.Sources(links::network, cluster::configInUse, cluster::nodes),
+                new DataPathCheck.Sources(
+                        links::network,
+                        cluster::configInUse,
+                        cluster::nodes,
+                        gossip::group,
+                        reports::announcedServices,
+                        service -> cluster.service(service) instanceof Lookup.Present found
+                                ? found.view().ips()
+                                : List.of()),
                 cluster::warnNode,
+                cluster::warning,
                 reports::dataPath,
                 metrics);
 

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker;
 
 import dev.metallbj.runtime.cli.Arguments;
+import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
@@ -29,6 +30,7 @@ final class SpeakerBgp {
         BgpSettings settings = new BgpSettings(
                 flags.get(SpeakerFlags.NODE_NAME),
                 namespace,
+                flags.get(CommonFlags.POD_NAME),
                 flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
                 flags.get(SpeakerFlags.BGP_CORDON) == SpeakerFlags.OnCordon.DEPREFER,
                 flags.get(SpeakerFlags.BGP_DRAIN_TIME),

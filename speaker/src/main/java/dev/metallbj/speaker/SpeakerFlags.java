@@ -124,7 +124,7 @@ final class SpeakerFlags {
             ValueType.duration(),
             Duration.ofSeconds(2),
             "How long a terminating speaker waits for routers to move traffic away before it withdraws"
-                    + " its routes. The Pod's termination grace period must be 2 s longer.");
+                    + " its routes. The Pod's termination grace period must be 3 s longer.");
     static final Flag<Duration> BGP_LOCAL_DELAY = Flag.of(
             "bgp-local-delay",
             ValueType.duration(),

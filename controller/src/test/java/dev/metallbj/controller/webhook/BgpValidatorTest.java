@@ -55,11 +55,12 @@ class BgpValidatorTest {
     }
 
     @Test
-    void disableMpIsWarnedOfAndSkipsNoCheck() {
+    void disableMpSkipsNoCheckAndGetsAWarningIfItHasNoEffect() {
         assertRefused(
                 "spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
-        Answer answer = webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true"));
-        assertTrue(answer.warnings().getFirst().contains("is deprecated"), answer::toString);
+        Answer answer =
+                webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, dualStackAddressFamily: true"));
+        assertTrue(answer.warnings().getFirst().contains("has no effect"), answer::toString);
     }
 
     @Test

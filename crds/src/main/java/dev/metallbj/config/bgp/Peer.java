@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param nodeSelectors nodes that have a session with it, ORed; empty = every node
  * @param multiHop {@code ebgpMultiHop}; chooses the kind of BFD
  * @param dualStack both families on this session, whatever the family of its address
+ * @param disableMp whether the OPEN message must never offer a family that the session does not carry
  */
 public record Peer(
         String name,
@@ -28,7 +30,8 @@ public record Peer(
         Optional<BfdProfile> bfd,
         boolean gracefulRestart,
         boolean multiHop,
-        boolean dualStack) {
+        boolean dualStack,
+        boolean disableMp) {
     /** The ASN that the router must have. */
     public sealed interface RemoteAsn {
         /** {@code peerASN}, 1 to 2^32-1. */
@@ -81,6 +84,16 @@ public record Peer(
 
     public Peer {
         nodeSelectors = List.copyOf(nodeSelectors);
+    }
+
+    /** Returns whether the session is iBGP. */
+    public boolean isInternal() {
+        return remoteAsn == RemoteAsn.Dynamic.INTERNAL || remoteAsn.equals(new RemoteAsn.Exactly(localAsn));
+    }
+
+    /** Returns the families whose routes are sent on the session. */
+    public List<IpFamily> families() {
+        return Arrays.stream(IpFamily.values()).filter(this::carries).toList();
     }
 
     /** Whether routes of this family are sent on the session. */

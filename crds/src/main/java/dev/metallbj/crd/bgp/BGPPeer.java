@@ -161,7 +161,8 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             @Default("false")
             boolean dualStackAddressFamily,
 
-            @JsonPropertyDescription("Deprecated and has no effect. Use dualStackAddressFamily.") @Default("false")
+            @JsonPropertyDescription("If true, the node offers only the IP families that the session carries.")
+            @Default("false")
             boolean disableMP) {
         /** Without the password. */
         @Override

@@ -74,7 +74,8 @@ final class BgpAdvertisementReader {
                 fields.warn(
                         "spec.ipAddressPools[" + i + "]",
                         named.get(i),
-                        "is not an IPAddressPool in this namespace, so nothing is announced for it");
+                        "is not an IPAddressPool in this namespace, so nothing is announced for it; correct the"
+                                + " name, or create the pool");
             }
         }
         Set<String> wanted = Set.copyOf(named);

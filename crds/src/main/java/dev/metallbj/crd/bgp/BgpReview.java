@@ -98,7 +98,10 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
 
     private static BgpReview from(Fields fields, List<Clash> clashes) {
         List<ConfigProblem> problems = lasting(fields);
-        return new BgpReview(problems, problems.isEmpty() ? clashes : List.of(), fields.warnings());
+        return new BgpReview(
+                problems,
+                problems.isEmpty() ? clashes : List.of(),
+                fields.warnings().stream().map(ConfigProblem::toString).toList());
     }
 
     private static List<ConfigProblem> lasting(Fields fields) {

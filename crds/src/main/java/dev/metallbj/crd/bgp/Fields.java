@@ -21,7 +21,7 @@ final class Fields {
 
     private final BgpResource<?> resource;
     private final ProblemList found;
-    private final List<String> warnings = new ArrayList<>();
+    private final List<ConfigProblem> warnings = new ArrayList<>();
 
     Fields(BgpResource<?> resource) {
         this.resource = resource;
@@ -39,7 +39,7 @@ final class Fields {
                 .toList();
     }
 
-    List<String> warnings() {
+    List<ConfigProblem> warnings() {
         return warnings;
     }
 
@@ -58,9 +58,9 @@ final class Fields {
         found.add(ConfigProblem.Rule.UNRESOLVED_REFERENCE, field, name, explanation);
     }
 
+    /** Records a likely mistake. The explanation ends with a semicolon and the suggested fix. */
     void warn(String field, Object value, String explanation) {
-        warnings.add(new ConfigProblem(ConfigProblem.Rule.OTHER, found.object(), field, value.toString(), explanation)
-                .toString());
+        warnings.add(new ConfigProblem(ConfigProblem.Rule.OTHER, found.object(), field, value.toString(), explanation));
     }
 
     /** The number, or {@code otherwise} if it is left out or refused. */

@@ -11,7 +11,7 @@ import java.util.List;
  * @param problems what has to be corrected
  * @param warnings what is legal and probably not meant
  */
-public record ParsedBgp(BgpConfig config, List<ConfigProblem> problems, List<String> warnings) {
+public record ParsedBgp(BgpConfig config, List<ConfigProblem> problems, List<ConfigProblem> warnings) {
     public ParsedBgp {
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);

@@ -37,11 +37,11 @@ final class PeerReader {
             fields.refuse("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
         }
         long myAsn = fields.number("spec.myASN", spec.myASN(), 1, Fields.MAX_UINT32, 0);
-        if (spec.disableMP()) {
+        if (spec.disableMP() && (spec.dualStackAddressFamily() || !spec.link().isEmpty())) {
             fields.warn(
                     "spec.disableMP",
                     true,
-                    "is deprecated and has no effect; use dualStackAddressFamily to select the IP families");
+                    "has no effect, because dualStackAddressFamily or interface selects both IP families; remove it");
         }
         return new Peer(
                 resource.name(),
@@ -54,7 +54,8 @@ final class PeerReader {
                 resource.profileName().flatMap(name -> profile(name, profiles)),
                 spec.enableGracefulRestart(),
                 spec.ebgpMultiHop(),
-                spec.dualStackAddressFamily());
+                spec.dualStackAddressFamily(),
+                spec.disableMP());
     }
 
     private Peer.RemoteAsn remoteAsn(long myAsn) {
@@ -96,7 +97,7 @@ final class PeerReader {
             fields.warn(
                     "spec.sourceAddress",
                     spec.sourceAddress(),
-                    "is not in the same IP family as peerAddress, so the speaker cannot connect from it");
+                    "is not in the same IP family as peerAddress, so the speaker cannot connect from it; correct or remove it");
         }
         int port = (int) fields.number("spec.peerPort", spec.peerPort(), 0, MAX_PORT, 0);
         return new Peer.Transport(
@@ -110,7 +111,7 @@ final class PeerReader {
             fields.warn(
                     "spec.routerID",
                     spec.routerID(),
-                    "is ignored; a BGP identifier must be an IPv4 address other than 0.0.0.0");
+                    "is ignored; use an IPv4 address other than 0.0.0.0, or remove the field");
         }
         return usable;
     }
@@ -145,10 +146,11 @@ final class PeerReader {
             return secret.map(name -> passwordIn(name, secrets.get(name))).orElse("");
         }
         secret.ifPresent(name -> fields.refuse(SECRET, name, "is set together with password; remove one"));
-        if (bytes(spec.password()) > MAX_PASSWORD_BYTES) {
+        String password = withoutTrailingLineBreaks(spec.password());
+        if (bytes(password) > MAX_PASSWORD_BYTES) {
             fields.refuse("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
         }
-        return spec.password();
+        return password;
     }
 
     private String passwordIn(String name, BgpObjects.@Nullable PasswordSecret secret) {
@@ -162,19 +164,21 @@ final class PeerReader {
                     SECRET, name, "is a Secret of type " + secret.type() + "; recreate it with type " + SECRET_TYPE);
         } else if (secret.password().isEmpty()) {
             fields.unresolved(SECRET, name, "is a Secret without the key password; add it");
-        } else if (bytes(secret.password().get()) > MAX_PASSWORD_BYTES) {
+        } else if (bytes(withoutTrailingLineBreaks(secret.password().get())) > MAX_PASSWORD_BYTES) {
             fields.unresolved(SECRET, name, "contains a password that is too long; TCP MD5 allows at most 80 bytes");
         } else {
-            if (secret.password().get().endsWith("\n")) {
-                fields.warn(
-                        SECRET,
-                        name,
-                        "contains a password that ends in a line break, so it probably does not match the"
-                                + " router's password");
-            }
-            return secret.password().get();
+            return withoutTrailingLineBreaks(secret.password().get());
         }
         return "";
+    }
+
+    /** Files, {@code echo} and YAML block scalars add a line break, which a router's password cannot contain. */
+    private static String withoutTrailingLineBreaks(String password) {
+        int end = password.length();
+        while (end > 0 && (password.charAt(end - 1) == '\n' || password.charAt(end - 1) == '\r')) {
+            end--;
+        }
+        return password.substring(0, end);
     }
 
     private Optional<BfdProfile> profile(String name, Map<String, BfdProfile> profiles) {

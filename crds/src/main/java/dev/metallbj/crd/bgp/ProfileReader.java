@@ -15,8 +15,7 @@ final class ProfileReader {
             fields.warn(
                     "spec.echoMode",
                     true,
-                    "has no effect; receiveInterval and transmitInterval determine how quickly a failed"
-                            + " path is detected");
+                    "has no effect; remove it, and set the detection time with receiveInterval and transmitInterval");
         }
         return new BfdProfile(
                 resource.name(),

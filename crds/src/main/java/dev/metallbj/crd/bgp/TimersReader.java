@@ -41,6 +41,14 @@ final class TimersReader {
                     spec.keepaliveTime(),
                     "is longer than holdTime (" + hold.toSeconds() + "s); a third of holdTime is typical");
         }
+        if (hold.isZero() && Blanks.trim(spec.bfdProfile()).isEmpty()) {
+            fields.warn(
+                    givenHold.isPresent() ? HOLD : KEEPALIVE,
+                    givenHold.isPresent() ? spec.holdTime() : spec.keepaliveTime(),
+                    "disables the hold timer, so without BFD the router keeps the routes of a failed node"
+                            + " indefinitely; remove holdTime and keepaliveTime, set holdTime to a value such as 9s,"
+                            + " or set bfdProfile");
+        }
         Duration connect = duration(CONNECT, spec.connectTime(), fields).orElse(Peer.Timers.DEFAULT.connect());
         if (connect.toSeconds() < 1 || connect.toSeconds() > MAX_SECONDS || connect.toMillisPart() != 0) {
             fields.refuse(CONNECT, spec.connectTime(), "must be whole seconds, 1s to 65535s");

@@ -39,7 +39,8 @@ class BgpParserTest {
                         Optional.of(new BfdProfile("fast", 50, 60, 3, false, true, 254)),
                         true,
                         false,
-                        true)),
+                        true,
+                        false)),
                 inForce().peers());
     }
 

@@ -1,8 +1,8 @@
 package dev.metallbj.crd.bgp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.IPAddressPool;
@@ -88,9 +88,48 @@ class BgpValidationTest {
     @CsvSource({"sourceAddress, 2001:db8::5", "routerID, 2001:db8::5"})
     void anAddressOfTheWrongFamilyIsOnlyAWarning(String field, String value) {
         peer("tor", field + ": '" + value + "'");
-        List<String> warnings = assertProblems().warnings();
+        List<ConfigProblem> warnings = assertProblems().warnings();
         assertEquals(1, warnings.size());
-        assertTrue(warnings.getFirst().contains("spec." + field), warnings::toString);
+        assertEquals("spec." + field, warnings.getFirst().field());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            holdTime: 0s, keepaliveTime: 0s               | [spec.holdTime]
+            keepaliveTime: 0s                             | [spec.keepaliveTime]
+            holdTime: 0s, bfdProfile: fast                | []
+            disableMP: true                               | []
+            disableMP: true, dualStackAddressFamily: true | [spec.disableMP]
+            """)
+    void aDisabledHoldTimerWithoutBfdAndAnIneffectiveDisableMpGetWarnings(String more, String fields) {
+        cluster.apply(BFDProfile.class, "fast", "{}");
+        peer("tor", more);
+        assertEquals(
+                fields,
+                assertProblems().warnings().stream()
+                        .map(ConfigProblem::field)
+                        .toList()
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\n\n"})
+    void aTrailingLineBreakIsNotPartOfAPassword(String lineBreak) {
+        String longest = "x".repeat(79) + " ";
+        cluster.secrets.put(
+                "md5", new BgpObjects.PasswordSecret("kubernetes.io/basic-auth", Optional.of(longest + lineBreak)));
+        peer("from-secret", "passwordSecret: {name: md5}");
+        peer(
+                "inline",
+                "peerPort: 180, password: \"" + longest
+                        + lineBreak.replace("\r", "\\r").replace("\n", "\\n") + "\"");
+        ParsedBgp parsed = assertProblems();
+        assertEquals(
+                List.of(longest, longest),
+                parsed.config().peers().stream()
+                        .map(peer -> peer.transport().password())
+                        .toList());
+        assertEquals(List.of(), parsed.warnings());
     }
 
     @Test

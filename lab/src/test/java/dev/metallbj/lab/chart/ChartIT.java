@@ -127,6 +127,17 @@ class ChartIT {
                 Charts.refusal(helm, folder, "speaker: {bgp: {drainTime: 2}}").contains("drainTime"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 5", "2500ms, 6", "10s, 13", "1m0.5s, 64"})
+    void theSpeakersGracePeriodCoversTheDrainTime(String drainTime, int seconds) {
+        Rendered rendered = Charts.render(helm, folder, "speaker: {bgp: {drainTime: " + drainTime + "}}");
+        assertEquals(
+                seconds,
+                rendered.pod(DAEMON_SET)
+                        .at("/spec/terminationGracePeriodSeconds")
+                        .asInt());
+    }
+
     @Test
     void theSpeakerMayOnlySendFrames() {
         JsonNode security = plain.container(DAEMON_SET).path("securityContext");

@@ -49,10 +49,14 @@ class RolesIT {
     /**
      * Permissions that are needed but do not appear in the audit log. The API server checks the first two when a
      * server-side apply creates an object, and logs the request as a patch. The speaker reads its own Pod only if its
-     * Pod watch has not shown it, for example without gossip.
+     * Pod watch has not shown it, for example without gossip. It reads its DaemonSet only before a BGP graceful
+     * restart.
      */
-    private static final Set<String> NOT_SEEN =
-            Set.of("create ipaddresspools.metallb.io", "create l2advertisements.metallb.io", "get pods");
+    private static final Set<String> NOT_SEEN = Set.of(
+            "create ipaddresspools.metallb.io",
+            "create l2advertisements.metallb.io",
+            "get pods",
+            "get daemonsets.apps");
 
     private static final String POOLS = """
             ipAddressPools:

@@ -69,6 +69,14 @@ final class BgpLab implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the type and message of each condition in the ConfigurationState of a node's speaker. */
+    String conditions(Node node) {
+        return objects.list("ConfigurationState").stream()
+                .filter(state -> state.getMetadata().getName().equals("speaker-" + node.name()))
+                .map(state -> String.valueOf(state.<Object>get("status", "conditions")))
+                .collect(Collectors.joining());
+    }
+
     /** {@code reason: message} of each Event about an object of this name. */
     String events(String name) {
         return lab.kubernetes().v1().events().inAnyNamespace().list().getItems().stream()

@@ -11,8 +11,10 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,6 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every kind of session with a real router, and what users are told when one does not come up. Each test has a router of its own. */
 @NeedsLab
@@ -132,6 +137,108 @@ class BgpSessionsIT {
         bgp.await(1L, frr::bfdSessionsUp);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | enableGracefulRestart: false                 | false
+            false | enableGracefulRestart: true, disableMP: true | false
+            false | enableGracefulRestart: true                  | true
+            true  | enableGracefulRestart: false                 | true
+            """)
+    void aRouterWithStrictCapabilityMatchingGetsASession(
+            boolean routerHasIpv6, String settings, boolean needsFallback) {
+        frr.start(text -> (routerHasIpv6 ? text : text.replace("neighbor nodes activate", ""))
+                + " neighbor nodes strict-capability-match\n");
+        bgp.objects.peer(frr, settings + ", " + ONLY_NODE_A);
+        awaitRoute();
+        awaitEvent("SessionUp");
+        assertEquals(needsFallback, bgp.events(frr.toString()).contains("NOTIFICATION 2/7"));
+    }
+
+    /** DHCPv6 assigns a /128 address, and a router advertisement adds the route for the link. */
+    @ParameterizedTest
+    @ValueSource(ints = {64512, 64513})
+    void bfdIsSingleHopFromAHostAddress(int routerAsn) {
+        addLinkToRouter(
+                List.of("addr add 2001:db8:7::1/128 dev wan nodad", "route add 2001:db8:7::/64 dev wan"),
+                "addr add 2001:db8:7::100/64 dev lan nodad");
+        frr.start(text -> text.replace("64513", Integer.toString(routerAsn))
+                .replace(node.addresses().v4(), "2001:db8:7::1"));
+        peer("myASN: 64512, peerASN: " + routerAsn + ", bfdProfile: patient, peerAddress: '2001:db8:7::100'");
+        bgp.await(1L, frr::bfdSessionsUp);
+        assertFalse(frr.show("bfd peers").findPath("multihop").asBoolean(true));
+        node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void routesAreSentAgainWhenTheNextHopOfTheOtherFamilyChanges() {
+        addLinkToRouter(
+                List.of("addr add 203.0.113.210/31 dev wan", "addr add 2001:db8:8::2/64 dev wan nodad"),
+                "addr add 203.0.113.211/31 dev lan",
+                "addr add 2001:db8:8::100/64 dev lan nodad");
+        frr.start(text -> text.replace(node.addresses().v4(), "203.0.113.210"));
+        peer(ASNS + "dualStackAddressFamily: true, peerAddress: 203.0.113.211");
+        bgp.await(Set.of("2001:db8:8::2"), () -> frr.nextHops(PREFIX_V6));
+        node.host()
+                .namespace()
+                .ipBatch(List.of("addr add 2001:db8:9::2/64 dev wan nodad", "addr del 2001:db8:8::2/64 dev wan"));
+        bgp.await(Set.of("2001:db8:9::2"), () -> frr.nextHops(PREFIX_V6));
+        assertEquals(
+                1,
+                frr.show("bgp neighbors 203.0.113.210")
+                        .findPath("connectionsEstablished")
+                        .asInt());
+        node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void warningsAppearAsEventsAndNodeProblemsUntilTheyAreFixed() {
+        frr.start(text -> text.replaceAll(" neighbor nodes bfd.*", ""));
+        bgp.objects.peer(frr, "holdTime: 0s, " + ONLY_NODE_A);
+        awaitEvent("ConfigurationWarning: BGPPeer " + bgp.lab.namespace() + "/" + frr + ": spec.holdTime \"0s\"");
+        bgp.awaitText(
+                "AddressFamilyNotCarried: node \"node-a\" does not advertise 2001:db8:100::53",
+                () -> bgp.events("dns"));
+        bgp.awaitText("type=ConfigurationWarning", () -> bgp.conditions(node));
+        bgp.awaitText("type=AddressFamilyNotCarried", () -> bgp.conditions(node));
+
+        bgp.objects.peer(frr, "bfdProfile: patient, dualStackAddressFamily: true, " + ONLY_NODE_A);
+        awaitEvent("BfdDown");
+        bgp.awaitText("type=BfdDown", () -> bgp.conditions(node));
+        String metrics = bgp.speaker(node).metrics().text();
+        assertTrue(metrics.contains("metallb_bfd_session_down_events{peer=\"" + frr.address() + "\"} 0"), metrics);
+
+        frr.configure("neighbor nodes bfd");
+        bgp.await(false, () -> bgp.conditions(node).contains("reason=Warning"));
+    }
+
+    @Test
+    void aSuccessorIsExpectedOnlyWhileTheDaemonSetSelectsTheNode() {
+        Node other = bgp.lab.node("node-b");
+        Supplier<Boolean> expectsSuccessor =
+                () -> new SuccessorCheck(bgp.lab.kubernetes(), bgp.lab.namespace(), other.speakerPod(), other.name())
+                        .start()
+                        .join();
+        SpeakerDaemonSet daemonSet = new SpeakerDaemonSet(bgp.lab);
+        daemonSet.create("nodeSelector: {edge: 'true'}", other);
+        bgp.await(false, expectsSuccessor);
+        other.label("edge", "true");
+        assertTrue(expectsSuccessor.get());
+        daemonSet.delete();
+        bgp.await(false, expectsSuccessor);
+    }
+
+    private void addLinkToRouter(List<String> onNode, String... onRouter) {
+        node.host()
+                .namespace()
+                .ipBatch(List.of(
+                        "link add wan type veth peer name lan netns "
+                                + frr.host().namespace().name(),
+                        "link set wan up"));
+        frr.host().namespace().ip("link", "set", "lan", "up");
+        frr.host().namespace().ipBatch(List.of(onRouter));
+        node.host().namespace().ipBatch(onNode);
+    }
+
     @Test
     void thePasswordFollowsItsSecret() {
         frr.start();
@@ -140,7 +247,7 @@ class BgpSessionsIT {
         awaitEvent("the BGPPeer has a password, but the router has none");
         frr.configure("neighbor nodes password second-s3cret");
         awaitEvent("the password probably differs");
-        bgp.objects.secret("password", BASIC_AUTH, "second-s3cret");
+        bgp.objects.secret("password", BASIC_AUTH, "\"second-s3cret\\n\"");
         awaitRoute();
         assertFalse(bgp.speaker(node).process().logTail(1000).contains("s3cret"));
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
@@ -117,6 +118,43 @@ class BgpTrafficIT {
 
     @Test
     @Order(4)
+    void aNodeWhosePodsAreAllTerminatingIsUsedLast() {
+        bgp.objects.dns("Local");
+        bgp.lab
+                .endpoints()
+                .set(
+                        "default",
+                        "dns",
+                        List.of(
+                                ServiceEndpoint.terminating(node),
+                                ServiceEndpoint.ready(bgp.lab.node("node-b")),
+                                ServiceEndpoint.ready(bgp.lab.node("node-c"))));
+        awaitServedBy(OTHERS);
+        for (Router router : List.of(frr, bird)) {
+            assertEquals(
+                    BgpLab.addresses(bgp.lab.nodes()), router.nextHops(BgpLab.PREFIX), "the route is not withdrawn");
+        }
+        bgp.objects.dns("Cluster");
+    }
+
+    @Test
+    @Order(5)
+    void routesAreWithdrawnIfTheDaemonSetStartsNoOtherSpeaker() {
+        new SpeakerDaemonSet(bgp.lab).create("nodeSelector: {edge: 'true'}", node);
+        node.endSpeakerPod(bgp.lab.namespace());
+        Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
+        during(() -> {
+                    assertEquals(0, bgp.speaker(node).stop());
+                    for (Router router : List.of(frr, bird)) {
+                        assertEquals(2, router.routes(BgpLab.PREFIX).size(), router::toString);
+                    }
+                })
+                .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
+        bgp.startSpeaker(node).awaitReady(BgpLab.PATIENCE);
+    }
+
+    @Test
+    @Order(6)
     void aNodeMayBeSwitchedOffAsSoonAsItsSpeakerHasEnded() {
         during(() -> {
                     assertEquals(0, bgp.speaker(node).stop());

@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
-import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.BgpConfig;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
@@ -31,6 +29,7 @@ import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
 import dev.metallbj.speaker.bgp.routes.RouteRules;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
+import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import dev.metallbj.speaker.kubernetes.ClusterCaches;
 import dev.metallbj.speaker.kubernetes.ClusterFollower;
 import dev.metallbj.speaker.report.BgpStatuses;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -77,13 +77,16 @@ public final class BgpAnnouncer implements ClusterFollower {
 
     private final BgpSettings settings;
     private final ClusterCaches cluster;
-    private final SpeakerReports reports;
+
     private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("bgp-routes");
     private final BgpCaches caches;
     private final BgpStatuses statuses;
     private final PeerMetrics metrics;
     private final ServiceLog serviceLog;
     private final SessionLog sessionLog;
+    private final ConfigurationReporter configurationReporter;
+    private final UncarriedFamilyReporter uncarriedFamilies;
+    private final SuccessorCheck successorCheck;
     private final LocalDelay localDelay;
     private final Optional<Health.Condition> starting;
     private final RouteTable table = new RouteTable();
@@ -92,10 +95,11 @@ public final class BgpAnnouncer implements ClusterFollower {
     private final AtomicBoolean turnDue = new AtomicBoolean();
 
     private Optional<RouteRules> rules = Optional.empty();
-    private List<ConfigProblem> problems = List.of();
+
     private boolean retryDue;
     private volatile Optional<Set<String>> advertisedPools = Optional.empty();
     private volatile Optional<SessionLoop> sessions = Optional.empty();
+    private volatile boolean usesGracefulRestart;
     private volatile boolean leaving;
     private volatile long leftBy;
 
@@ -103,12 +107,16 @@ public final class BgpAnnouncer implements ClusterFollower {
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
         this.settings = settings;
         cluster = shared.cluster();
-        reports = shared.reports();
+        SpeakerReports reports = shared.reports();
         caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
         statuses = reports.bgpStatuses();
         metrics = new PeerMetrics(shared.metrics());
         serviceLog = new ServiceLog(settings.node(), cluster, shared.announced(), statuses, table);
-        sessionLog = new SessionLog(settings.node(), thread, caches, shared.events(), statuses, this::noteStarted);
+        sessionLog =
+                new SessionLog(settings.node(), thread, caches, shared.events(), statuses, reports, this::noteStarted);
+        configurationReporter = new ConfigurationReporter(caches, shared.events(), reports);
+        uncarriedFamilies = new UncarriedFamilyReporter(settings.node(), cluster, reports);
+        successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
         // A speaker that is ready stays so when the first peer is made.
         starting = shared.health().missing().isEmpty()
@@ -142,18 +150,25 @@ public final class BgpAnnouncer implements ClusterFollower {
 
     /** An interface or address of the node has changed. */
     public void linksChanged() {
-        sessions.ifPresent(SessionLoop::dialSoon);
+        sessions.ifPresent(SessionLoop::linksChanged);
     }
 
     /**
      * Begins to end all sessions without losing traffic.
      *
-     * @param isReplaced whether another speaker follows on this node
+     * @param isReplaced whether the Pod is being deleted from a node that stays in service
      */
     public void leave(boolean isReplaced) {
         leaving = true;
-        leftBy = System.nanoTime() + settings.drainTime().plus(LAST_WORDS).toNanos();
-        sessions.ifPresent(loop -> loop.leave(isReplaced, settings.drainTime()));
+        boolean needsCheck = isReplaced && usesGracefulRestart;
+        leftBy = System.nanoTime()
+                + settings.drainTime()
+                        .plus(LAST_WORDS)
+                        .plus(needsCheck ? SuccessorCheck.TIMEOUT : Duration.ZERO)
+                        .toNanos();
+        CompletableFuture<Boolean> keepRoutes =
+                needsCheck ? successorCheck.start() : CompletableFuture.completedFuture(false);
+        var _ = keepRoutes.thenAccept(keep -> sessions.ifPresent(loop -> loop.leave(keep, settings.drainTime())));
     }
 
     /** Waits until the sessions have ended, or should have; returns whether they have. */
@@ -214,7 +229,7 @@ public final class BgpAnnouncer implements ClusterFollower {
                 pools.pools(),
                 node.labels(),
                 rules.map(RouteRules::config).orElse(BgpConfig.EMPTY));
-        report(parsed);
+        configurationReporter.report(parsed);
         Optional<Set<String>> advertised =
                 Optional.of(objects.peers().isEmpty() ? Set.of() : advertisedPools(objects, pools.pools()));
         if (!advertised.equals(advertisedPools)) {
@@ -226,6 +241,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         if (!rules.equals(Optional.of(next))) {
             rules = Optional.of(next);
             table.configure(next.config());
+            usesGracefulRestart = next.config().peers().stream().anyMatch(Peer::gracefulRestart);
             changedServices.addAll(table.services());
             cluster.forEachService(changedServices::add);
         }
@@ -238,18 +254,6 @@ public final class BgpAnnouncer implements ClusterFollower {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private void report(ParsedBgp parsed) {
-        reports.readBgp(parsed.problems(), parsed.warnings());
-        if (!parsed.problems().isEmpty() && !parsed.problems().equals(problems)) {
-            LOG.atWarn()
-                    .addKeyValue("event", "configuration")
-                    .addKeyValue("problems", new ParsedConfig.Invalid(parsed.problems()).summary())
-                    .log("some BGP objects are invalid: each keeps its last valid version or is"
-                            + " ignored; all other objects stay in effect");
-        }
-        problems = parsed.problems();
-    }
-
     private void decide(RouteRules present, String service, boolean isFirst) {
         Optional<Announce> before = table.get(service);
         Lookup lookup = cluster.service(service);
@@ -257,8 +261,16 @@ public final class BgpAnnouncer implements ClusterFollower {
             case Lookup.Present(ServiceView view) -> present.decide(view, before);
             case Lookup.Absent(String reason) -> new Withhold(reason);
         };
-        if (decision instanceof Announce announce && announce.peers().isEmpty()) {
-            decision = new Withhold("noPeers");
+        if (decision instanceof Announce announce) {
+            present.uncarriedIp(announce)
+                    .ifPresentOrElse(
+                            ip -> uncarriedFamilies.add(service, announce.pool(), ip),
+                            () -> uncarriedFamilies.remove(service));
+            if (announce.peers().isEmpty()) {
+                decision = new Withhold("noPeers");
+            }
+        } else {
+            uncarriedFamilies.remove(service);
         }
         boolean isLocal = lookup instanceof Lookup.Present(ServiceView view)
                 && view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL;

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.bgp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.crd.bgp.BFDProfile;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** BGP's four kinds, and those Secrets that peers name: the others may be large, and are none of our business. One thread. */
 final class BgpCaches {
@@ -58,6 +60,15 @@ final class BgpCaches {
 
     Optional<ObjectRef> peer(String name) {
         return peers.get(namespace + "/" + name).map(ObjectRef::of);
+    }
+
+    /** Returns a reference to the BGP object that a {@code ConfigProblem} names. */
+    Optional<ObjectRef> find(String description) {
+        return Stream.of(peers.all(), advertisements.all(), communities.all(), profiles.all())
+                .<MetallbResource>flatMap(List::stream)
+                .filter(resource -> resource.describe().equals(description))
+                .findFirst()
+                .map(ObjectRef::of);
     }
 
     /** Empty while something has yet to be read. */

@@ -2,16 +2,24 @@ package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.bgp.peering.PeerListener;
 import dev.metallbj.speaker.bgp.peering.PeerStatus;
 import dev.metallbj.speaker.bgp.state.Effect;
 import dev.metallbj.speaker.bgp.state.SessionState;
+import dev.metallbj.speaker.bgp.state.SessionWarning;
 import dev.metallbj.speaker.report.BgpStatuses;
+import dev.metallbj.speaker.report.Source;
+import dev.metallbj.speaker.report.SpeakerReports;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -27,6 +35,7 @@ final class SessionLog implements PeerListener {
     private final BgpCaches caches;
     private final EventRecorder events;
     private final BgpStatuses statuses;
+    private final SpeakerReports reports;
     private final Runnable onChange;
     private final Map<String, Seen> sessions = new HashMap<>();
 
@@ -36,12 +45,14 @@ final class SessionLog implements PeerListener {
             BgpCaches caches,
             EventRecorder events,
             BgpStatuses statuses,
+            SpeakerReports reports,
             Runnable onChange) {
         this.node = node;
         this.thread = thread;
         this.caches = caches;
         this.events = events;
         this.statuses = statuses;
+        this.reports = reports;
         this.onChange = onChange;
     }
 
@@ -59,6 +70,21 @@ final class SessionLog implements PeerListener {
             if (before == null) {
                 about(peer, LOG.atInfo().addKeyValue("event", "peerAdded")).log("BGP peer added, connecting");
             }
+            if (before == null
+                    || before.status().state() != status.state()
+                    || before.status().bfdUp() != status.bfdUp()) {
+                about(peer, LOG.atDebug().addKeyValue("event", "sessionState"))
+                        .addKeyValue(
+                                "from",
+                                (before == null
+                                                ? SessionState.IDLE
+                                                : before.status().state())
+                                        .toString())
+                        .addKeyValue("to", status.state().toString())
+                        .addKeyValue("bfdUp", status.bfdUp())
+                        .addKeyValue("reason", status.reason())
+                        .log("the state of the BGP or BFD session changed");
+            }
             if (status.isUp() && (before == null || before.status().announced() != status.announced())) {
                 about(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
                         .addKeyValue("numAds", status.announced())
@@ -72,6 +98,7 @@ final class SessionLog implements PeerListener {
             SessionState state = status.reason().isEmpty() ? status.state() : SessionState.ACTIVE;
             statuses.session(new BgpStatuses.SessionFacts(
                     peer, state.toString(), status.bfdUp(), status.announced(), since, status.reason()));
+            reportWarnings(peer, before == null ? List.of() : before.status().warnings(), status.warnings());
             onChange.run();
         });
     }
@@ -116,13 +143,7 @@ final class SessionLog implements PeerListener {
                             EventRecorder.Type.WARNING,
                             "SessionExists",
                             "was not started: " + text);
-                case WARNING ->
-                    say(
-                            peer,
-                            LOG.atWarn().addKeyValue("event", "sessionDegraded"),
-                            EventRecorder.Type.WARNING,
-                            "SessionDegraded",
-                            "is degraded: " + text);
+
                 case NOTIFICATION ->
                     about(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
                             .addKeyValue("code", text)
@@ -135,9 +156,46 @@ final class SessionLog implements PeerListener {
     public void removed(Peer peer) {
         thread.execute(() -> {
             sessions.remove(peer.name());
+            publishWarnings();
             statuses.noSession(peer.name());
             about(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
         });
+    }
+
+    /** Emits an Event for each new warning, and updates the node's problems. */
+    private void reportWarnings(Peer peer, List<SessionWarning> before, List<SessionWarning> now) {
+        for (SessionWarning warning : now) {
+            if (!before.contains(warning)) {
+                say(
+                        peer,
+                        LOG.atWarn().addKeyValue("event", "sessionDegraded"),
+                        EventRecorder.Type.WARNING,
+                        warning.reason(),
+                        "is degraded: " + warning.text() + ": " + warning.remedy());
+            }
+        }
+        if (!now.equals(before)) {
+            publishWarnings();
+        }
+    }
+
+    private void publishWarnings() {
+        List<Problem> problems = new ArrayList<>();
+        // A ConfigurationState holds one problem for each kind and subject.
+        sessions.forEach((peer, seen) -> seen.status().warnings().stream()
+                .collect(Collectors.groupingBy(SessionWarning::reason))
+                .forEach((reason, warnings) -> problems.add(new Problem(
+                        Severity.WARNING,
+                        reason,
+                        "BGPPeer " + peer,
+                        warnings.stream().map(SessionWarning::text).collect(Collectors.joining("; ")),
+                        capitalize(warnings.stream().map(SessionWarning::remedy).collect(Collectors.joining("; ")))))));
+        reports.problems(Source.BGP_SESSIONS, problems);
+    }
+
+    /** Turns a clause into a sentence, which is the form that the remedy of a node problem has. */
+    static String capitalize(String clause) {
+        return Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
     }
 
     private void say(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, String reason, String what) {

@@ -1,7 +1,9 @@
 package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
@@ -13,8 +15,12 @@ import dev.metallbj.speaker.datapath.judgement.Finding;
 import dev.metallbj.speaker.datapath.judgement.KernelSettings;
 import dev.metallbj.speaker.datapath.judgement.Risk;
 import dev.metallbj.speaker.datapath.judgement.Situation;
+import dev.metallbj.speaker.datapath.judgement.SubnetCheck;
+import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.link.LocalAddress;
 import dev.metallbj.speaker.link.NodeNetwork;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,8 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +53,17 @@ public final class DataPathCheck {
      * @param network the node's interfaces and addresses
      * @param config pools and advertisements in force
      * @param nodes of the cluster, this one among them
+     * @param group the other speakers, which gossip their subnets
+     * @param announced the namespace/name of each Service that this node announces
+     * @param serviceIps returns the IPs of a Service
      */
     public record Sources(
-            Supplier<NodeNetwork> network, Supplier<Config> config, Supplier<Collection<NodeView>> nodes) {}
+            Supplier<NodeNetwork> network,
+            Supplier<Config> config,
+            Supplier<Collection<NodeView>> nodes,
+            Supplier<Group> group,
+            Supplier<Set<String>> announced,
+            Function<String, List<IpAddress>> serviceIps) {}
 
     /** Where a warning goes besides the log. */
     @FunctionalInterface
@@ -55,8 +72,15 @@ public final class DataPathCheck {
         void warn(String reason, String message);
     }
 
+    /** Emits a Warning Event on a Service, given by namespace/name. Must not block. */
+    @FunctionalInterface
+    public interface ServiceWarnings {
+        void warn(String service, String reason, String message);
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(DataPathCheck.class);
     private static final String REASON = "DataPathRisk";
+    private static final String OUTSIDE_SUBNET_REASON = "AnnouncedOutsideSubnet";
     private static final Duration LOOK = Duration.ofSeconds(60);
     /** Between two glances at whether something has changed; also how long a burst of changes is let pass. */
     private static final Duration GLANCE = Duration.ofSeconds(3);
@@ -69,6 +93,7 @@ public final class DataPathCheck {
     private final String node;
     private final Sources sources;
     private final NodeWarnings warnings;
+    private final ServiceWarnings serviceWarnings;
     private final Consumer<List<Finding>> listener;
     private final GaugeFamily gauge;
     private final KernelFiles files = new KernelFiles(KernelFiles.PROC);
@@ -78,6 +103,8 @@ public final class DataPathCheck {
     private Map<String, Finding> present = Map.of();
     private NodeNetwork networkSeen = NodeNetwork.NONE;
     private Config configSeen = Config.EMPTY;
+    private Map<NetworkDigest, String> otherSubnetsSeen = Map.of();
+    private Set<String> announcedSeen = Set.of();
     private long lookedAt;
 
     /**
@@ -87,10 +114,16 @@ public final class DataPathCheck {
      * @param listener gets all that is wrong at present, when that has changed
      */
     public DataPathCheck(
-            String node, Sources sources, NodeWarnings warnings, Consumer<List<Finding>> listener, Metrics metrics) {
+            String node,
+            Sources sources,
+            NodeWarnings warnings,
+            ServiceWarnings serviceWarnings,
+            Consumer<List<Finding>> listener,
+            Metrics metrics) {
         this.node = node;
         this.sources = sources;
         this.warnings = warnings;
+        this.serviceWarnings = serviceWarnings;
         this.listener = listener;
         this.gauge = metrics.gauge(
                 "metallb_speaker_data_path_risk",
@@ -122,13 +155,50 @@ public final class DataPathCheck {
     private void lookIfDue(long now) {
         NodeNetwork network = sources.network().get();
         Config config = sources.config().get();
-        boolean changed = !network.equals(networkSeen) || !config.equals(configSeen);
+        Map<NetworkDigest, String> otherSubnets = otherSubnets(network);
+        // In the usual case, all nodes are in the same subnets and the announced Services do not matter.
+        Set<String> announced =
+                otherSubnets.isEmpty() ? Set.of() : sources.announced().get();
+        boolean changed = !network.equals(networkSeen)
+                || !config.equals(configSeen)
+                || !otherSubnets.equals(otherSubnetsSeen)
+                || !announced.equals(announcedSeen);
         if (changed || now - lookedAt >= LOOK.toNanos()) {
             lookedAt = now;
             networkSeen = network;
             configSeen = config;
-            report(DataPathJudge.judge(situation(network, config)));
+            otherSubnetsSeen = otherSubnets;
+            announcedSeen = Set.copyOf(announced);
+            Situation situation = situation(network, config);
+            List<Finding> findings = new ArrayList<>(DataPathJudge.judge(situation));
+            findings.addAll(SubnetCheck.check(
+                    node,
+                    announcedSeen.stream().collect(Collectors.toMap(service -> service, sources.serviceIps())),
+                    otherSubnets,
+                    situation.routes()));
+            report(findings);
         }
+    }
+
+    /** Returns the subnets that only other nodes have an address in, each with the first of those nodes by name. */
+    private Map<NetworkDigest, String> otherSubnets(NodeNetwork network) {
+        Map<NetworkDigest, String> subnets = new HashMap<>();
+        sources.group().get().peers().forEach((name, peer) -> {
+            if (peer.isLive() && peer.meta().isPresent()) {
+                for (MemberMeta.Interface link : peer.meta().get().interfaces()) {
+                    for (NetworkDigest subnet :
+                            link.reach().map(MemberMeta.Reach::networks).orElse(List.of())) {
+                        subnets.merge(subnet, name, BinaryOperator.minBy(String::compareTo));
+                    }
+                }
+            }
+        });
+        for (LocalAddress address : network.addresses()) {
+            if (!subnets.isEmpty()) {
+                subnets.remove(NetworkDigest.containing(address.ip(), address.prefixLength()));
+            }
+        }
+        return subnets;
     }
 
     private Situation situation(NodeNetwork network, Config config) {
@@ -206,7 +276,9 @@ public final class DataPathCheck {
         if (saidOnNode.size() >= MOST_SAID) {
             saidOnNode.clear();
         }
-        if (finding.risk().isWarning() && saidOnNode.add(finding.key())) {
+        if (finding.risk() == Risk.OUTSIDE_SUBNET) {
+            serviceWarnings.warn(finding.subject(), OUTSIDE_SUBNET_REASON, finding.message());
+        } else if (finding.risk().isWarning() && saidOnNode.add(finding.key())) {
             warnings.warn(REASON, finding.message());
         }
     }

@@ -2,20 +2,20 @@ package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.speaker.datapath.judgement.KernelSettings;
 import dev.metallbj.speaker.datapath.judgement.Routes;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Kernel parameters and routes of the network namespace that this process is in. Any thread; reads small files. */
-final class KernelFiles {
+public final class KernelFiles {
     /** Where the kernel shows them. */
-    static final Path PROC = Path.of("/proc");
+    public static final Path PROC = Path.of("/proc");
 
     /** A node with more routes than this has others that matter more. */
     private static final int MOST_ROUTES = 10_000;
@@ -24,7 +24,7 @@ final class KernelFiles {
 
     private final Path proc;
 
-    KernelFiles(Path proc) {
+    public KernelFiles(Path proc) {
         this.proc = proc;
     }
 
@@ -35,20 +35,17 @@ final class KernelFiles {
                 effective(interfaceName, "rp_filter", KernelSettings.HARMLESS.rpFilter()));
     }
 
-    /** Of the main table; none when they cannot be read. */
-    Routes routes() {
-        List<String> lines = new ArrayList<>();
-        try (BufferedReader reader =
-                Files.newBufferedReader(proc.resolve("self/net/route"), StandardCharsets.US_ASCII)) {
-            for (String line = reader.readLine();
-                    line != null && lines.size() < MOST_ROUTES;
-                    line = reader.readLine()) {
-                lines.add(line);
-            }
-        } catch (IOException _) {
-            return Routes.NONE;
+    /** Reads the IPv4 main table and the IPv6 tables. A table that cannot be read counts as empty. */
+    public Routes routes() {
+        return Routes.parse(lines("self/net/route"), ByteOrder.nativeOrder()).withIpv6(lines("self/net/ipv6_route"));
+    }
+
+    private List<String> lines(String file) {
+        try (Stream<String> lines = Files.lines(proc.resolve(file), StandardCharsets.ISO_8859_1)) {
+            return lines.limit(MOST_ROUTES).toList();
+        } catch (IOException | UncheckedIOException _) {
+            return List.of();
         }
-        return Routes.parse(lines, ByteOrder.nativeOrder());
     }
 
     private int effective(String interfaceName, String parameter, int otherwise) {

@@ -11,9 +11,11 @@ import dev.metallbj.speaker.report.StatusPlan.Step;
 import dev.metallbj.speaker.report.StatusPlan.Wanted;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -67,6 +69,11 @@ final class ServiceStatuses {
     void announced(String service, Interfaces interfaces, boolean tookOver) {
         wanted.put(service, new Wanted(names(interfaces), tookOver));
         changed();
+    }
+
+    /** Returns a live view of the announced Services. Any thread. */
+    Set<String> services() {
+        return Collections.unmodifiableSet(wanted.keySet());
     }
 
     /** The Service is not announced here any more. Any thread. */

@@ -7,5 +7,8 @@ public enum Source {
     GOSSIP,
     OWNERSHIP_PROBES,
     DATA_PATH,
-    ANNOUNCER
+    ANNOUNCER,
+    BGP_CONFIGURATION,
+    BGP_SESSIONS,
+    BGP_ROUTES
 }

@@ -138,6 +138,11 @@ public final class SpeakerReports implements AnnouncedServices {
         statuses.announced(service, interfaces, tookOver);
     }
 
+    /** Returns a live view of the namespace/name of each Service that this node announces in layer 2 mode. */
+    public Set<String> announcedServices() {
+        return statuses.services();
+    }
+
     @Override
     public void withdrawn(String service) {
         statuses.withdrawn(service);
@@ -181,7 +186,7 @@ public final class SpeakerReports implements AnnouncedServices {
     private static Severity severity(Risk risk) {
         return switch (risk) {
             case KERNEL_ANSWERS, IPVS_WITHOUT_STRICT_ARP -> Severity.ERROR;
-            case REVERSE_PATH_FILTER -> Severity.WARNING;
+            case REVERSE_PATH_FILTER, OUTSIDE_SUBNET -> Severity.WARNING;
             case NO_ADDRESS, OTHER_NETWORK -> Severity.HINT;
         };
     }

@@ -62,6 +62,15 @@ final class BfdPaths {
             this.received = metrics.bfdReceived(peer.transport());
         }
 
+        /** Returns the UDP port that both sides send to, which depends on whether the session is multi-hop. */
+        int port() {
+            return key.port().address().getPort();
+        }
+
+        boolean isMultiHop() {
+            return port() == MULTI_HOP_PORT;
+        }
+
         private void tick(long now) {
             for (Optional<ControlPacket> next = session.tick(now); next.isPresent(); next = session.tick(now)) {
                 try {
@@ -108,7 +117,8 @@ final class BfdPaths {
 
     /** The session for the path, until it is released. */
     Watched acquire(RouterPath path, Peer peer, BfdProfile profile, long now) throws IOException {
-        boolean multiHop = peer.multiHop() || !path.local().onLink();
+        // Routers decide in the same way, and both sides must agree because the UDP ports differ.
+        boolean multiHop = peer.multiHop() || peer.isInternal() && !path.local().onLink();
         Port port = new Port(
                 new InetSocketAddress(path.source(), multiHop ? MULTI_HOP_PORT : SINGLE_HOP_PORT), path.device());
         Key key = new Key(port, path.router());
@@ -131,9 +141,7 @@ final class BfdPaths {
             return watched;
         } catch (BindException taken) {
             throw new IOException(
-                    "UDP port " + port.address().getPort() + " cannot be opened (" + taken.getMessage()
-                            + "): stop the other BFD daemon on this node, or remove bfdProfile",
-                    taken);
+                    "UDP port " + port.address().getPort() + " cannot be opened (" + taken.getMessage() + ")", taken);
         } finally {
             closeIfUnused(port);
         }

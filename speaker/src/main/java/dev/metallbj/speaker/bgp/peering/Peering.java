@@ -2,18 +2,23 @@ package dev.metallbj.speaker.bgp.peering;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.speaker.bgp.socket.Dialler;
 import dev.metallbj.speaker.bgp.socket.ForeignSessions;
 import dev.metallbj.speaker.bgp.socket.RouterPath;
 import dev.metallbj.speaker.bgp.state.Effect;
 import dev.metallbj.speaker.bgp.state.Effect.Kind;
+import dev.metallbj.speaker.bgp.state.LocalEnd;
 import dev.metallbj.speaker.bgp.state.Session;
 import dev.metallbj.speaker.bgp.state.SessionState;
+import dev.metallbj.speaker.bgp.state.SessionWarning;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
@@ -27,8 +32,17 @@ final class Peering {
 
     private static final long BFD_RETRY = Duration.ofSeconds(5).toNanos();
 
+    /** How long BFD may stay down on an established session before a warning. It normally needs up to 3 s. */
+    private static final long BFD_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
+
     /** What the peerings of one loop share. */
-    record Shared(Selector selector, Executor loop, BfdPaths bfd, PeerMetrics metrics, PeerListener listener) {}
+    record Shared(
+            Selector selector,
+            Executor loop,
+            Executor addressReader,
+            BfdPaths bfd,
+            PeerMetrics metrics,
+            PeerListener listener) {}
 
     final Session session;
     private final Shared shared;
@@ -37,6 +51,11 @@ final class Peering {
     private Optional<RouterPath> path = Optional.empty();
     private Optional<BfdPaths.Watched> bfd = Optional.empty();
     private Optional<PeerStatus> shown = Optional.empty();
+    private Optional<SessionWarning> bfdStartFailure = Optional.empty();
+    private boolean readingAddresses;
+    private boolean addressesStale;
+    private boolean bfdOverdue;
+    private long bfdOverdueAt = NEVER;
     private boolean bfdUp;
     private int bfdFailures;
     private long bfdRetryAt = NEVER;
@@ -88,6 +107,7 @@ final class Peering {
         connection.ifPresent(open -> open.write(now));
         carryOut();
         if (session.state() != SessionState.IDLE) {
+            checkBfdOverdue(now);
             show();
             return false;
         }
@@ -98,7 +118,71 @@ final class Peering {
     }
 
     long nextDue() {
-        return Math.min(session.nextDue(), Math.min(restartAt, bfdRetryAt));
+        return Math.min(session.nextDue(), Math.min(restartAt, Math.min(bfdRetryAt, bfdOverdueAt)));
+    }
+
+    /** Reacts to a change of the node's interfaces or addresses. */
+    void linksChanged(long now) {
+        session.dialSoon(now);
+        refreshNextHops();
+    }
+
+    /** Reads the interface's addresses off the loop, because that is slow on a node with many interfaces. */
+    private void refreshNextHops() {
+        // The only next hop of an IPv4-only session is its source address.
+        if (connection.isEmpty() || path.isEmpty() || !session.peer().carries(IpFamily.IPV6)) {
+            return;
+        }
+        addressesStale = readingAddresses;
+        if (readingAddresses) {
+            return;
+        }
+        readingAddresses = true;
+        RouterPath current = path.get();
+        Peer.Transport transport = session.peer().transport();
+        shared.addressReader().execute(() -> {
+            Optional<LocalEnd> local = readLocalEnd(current, transport);
+            shared.loop().execute(() -> {
+                readingAddresses = false;
+                if (path.equals(Optional.of(current))) {
+                    local.ifPresent(session::localAddressesChanged);
+                }
+                if (addressesStale) {
+                    refreshNextHops();
+                }
+            });
+        });
+    }
+
+    private static Optional<LocalEnd> readLocalEnd(RouterPath path, Peer.Transport transport) {
+        try {
+            return path.readLocalEnd(transport);
+        } catch (IOException _) {
+            // An interface disappeared during the read, and that change triggers another one.
+            return Optional.empty();
+        }
+    }
+
+    private void checkBfdOverdue(long now) {
+        if (bfd.isEmpty() || bfdUp || session.state() != SessionState.ESTABLISHED) {
+            bfdOverdue = false;
+            bfdOverdueAt = NEVER;
+        } else if (now >= bfdOverdueAt) {
+            bfdOverdue = true;
+            bfdOverdueAt = NEVER;
+        } else if (!bfdOverdue && bfdOverdueAt == NEVER) {
+            bfdOverdueAt = now + BFD_GRACE_PERIOD;
+        }
+    }
+
+    private List<SessionWarning> warnings() {
+        List<SessionWarning> warnings = new ArrayList<>(session.warnings());
+        bfdStartFailure.ifPresent(warnings::add);
+        if (bfdOverdue) {
+            BfdPaths.Watched down = bfd.orElseThrow();
+            warnings.add(SessionWarning.bfdDown(down.isMultiHop(), down.port()));
+        }
+        return warnings;
     }
 
     private void show() {
@@ -108,7 +192,8 @@ final class Peering {
                 bfdUp,
                 session.reason(),
                 session.wantedRoutes(),
-                session.announcedRoutes());
+                session.announcedRoutes(),
+                warnings());
         if (!shown.equals(Optional.of(status))) {
             shown = Optional.of(status);
             shared.metrics().show(status);
@@ -185,6 +270,8 @@ final class Peering {
                     session,
                     type -> shared.metrics().message(transport, type, true)));
             session.connected(found.local(), now);
+            // The addresses may have changed while the connection was being opened.
+            refreshNextHops();
         } catch (IOException closed) {
             session.dialFailed(Kind.REFUSED, closed.toString(), now);
         }
@@ -201,11 +288,11 @@ final class Peering {
                         shared.bfd().acquire(path.get(), peer, peer.bfd().get(), now));
             }
             bfdRetryAt = NEVER;
+            bfdStartFailure = Optional.empty();
         } catch (IOException failed) {
-            if (bfdRetryAt == NEVER) {
-                shared.listener()
-                        .report(peer, new Effect.Report(Kind.WARNING, "BFD is not running: " + failed.getMessage()));
-            }
+            bfdStartFailure = Optional.of(SessionWarning.degraded(
+                    "BFD is not running: " + failed.getMessage(),
+                    "stop any other BFD daemon on this node, or remove bfdProfile"));
             bfdRetryAt = now + BFD_RETRY;
         }
         before.ifPresent(watched -> watched.release(false, now));

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.bgp.peering;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.bgp.routes.Route;
 import dev.metallbj.speaker.bgp.state.Session;
 import java.io.Closeable;
@@ -38,7 +39,13 @@ public final class SessionLoop {
     /** @param onFailure is told when the loop has ended by a fault of its own */
     public SessionLoop(PeerMetrics metrics, PeerListener listener, Consumer<Throwable> onFailure) throws IOException {
         selector = Selector.open();
-        shared = new Peering.Shared(selector, this::execute, new BfdPaths(selector, metrics), metrics, listener);
+        shared = new Peering.Shared(
+                selector,
+                this::execute,
+                WorkThreads.onDemand("bgp-addresses", 1),
+                new BfdPaths(selector, metrics),
+                metrics,
+                listener);
         thread = Thread.ofPlatform()
                 .daemon()
                 .name("bgp-sessions")
@@ -55,9 +62,9 @@ public final class SessionLoop {
         });
     }
 
-    /** An interface or address has changed: who waits to dial does it now. */
-    public void dialSoon() {
-        execute(() -> peerings.values().forEach(one -> one.session.dialSoon(System.nanoTime())));
+    /** Retries waiting sessions immediately and updates next hops, after an interface or address has changed. */
+    public void linksChanged() {
+        execute(() -> peerings.values().forEach(peering -> peering.linksChanged(System.nanoTime())));
     }
 
     /**

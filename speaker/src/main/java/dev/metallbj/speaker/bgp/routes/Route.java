@@ -6,6 +6,7 @@ import dev.metallbj.config.bgp.Peer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What each peer is told about one prefix.
@@ -19,8 +20,13 @@ public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
         clashing = List.copyOf(clashing);
     }
 
-    /** Communities are united, and the highest local preference wins. */
-    static Route of(IpFamily family, List<Advertisement> advertisements, List<Peer> peers) {
+    /**
+     * Merges advertisements: the route has all of their communities and the highest local preference.
+     *
+     * @param ready names of the advertisements with a Service behind the prefix that is not draining. A peer that gets
+     *     the route from none of them gets it at the lowest preference.
+     */
+    static Route of(IpFamily family, List<Advertisement> advertisements, Set<String> ready, List<Peer> peers) {
         Map<String, PathAttributes> byPeer = new HashMap<>();
         boolean clash = false;
         for (Advertisement advertisement : advertisements) {
@@ -32,6 +38,10 @@ public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
                 }
             }
         }
+        byPeer.replaceAll((peer, attributes) ->
+                advertisements.stream().anyMatch(ad -> ad.isFor(peer) && ready.contains(ad.name()))
+                        ? attributes
+                        : attributes.depreferred());
         return new Route(
                 byPeer, clash ? advertisements.stream().map(Advertisement::name).toList() : List.of());
     }

@@ -11,8 +11,10 @@ public sealed interface RouteDecision {
      *
      * @param advertisements at least one
      * @param peers that get a route to one of its addresses, in the order of their names; may be none
+     * @param draining whether the Service is {@code Local} and all of its endpoints on this node are terminating
      */
-    record Announce(String pool, List<IpAddress> ips, List<Advertisement> advertisements, List<String> peers)
+    record Announce(
+            String pool, List<IpAddress> ips, List<Advertisement> advertisements, List<String> peers, boolean draining)
             implements RouteDecision {}
 
     /**

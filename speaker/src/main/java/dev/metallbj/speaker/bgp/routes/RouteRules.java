@@ -63,7 +63,22 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         if (!service.endpoints().anyServing()) {
             return new Withhold("noEndpoints");
         }
-        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching));
+        boolean draining = service.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
+                && !service.endpoints().readyNodes().contains(node.name());
+        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching), draining);
+    }
+
+    /**
+     * Returns the Service's IP that gets no route because its advertisements have peers on this node, but none of them
+     * carries its family. Every peer carries a family, so at most one family is affected.
+     */
+    public Optional<IpAddress> uncarriedIp(Announce announce) {
+        List<Peer> peers = config.peers().stream()
+                .filter(peer -> announce.advertisements().stream().anyMatch(ad -> ad.isFor(peer.name())))
+                .toList();
+        return announce.ips().stream()
+                .filter(ip -> !peers.isEmpty() && peers.stream().noneMatch(peer -> peer.carries(ip.family())))
+                .findFirst();
     }
 
     private List<String> peers(List<IpAddress> ips, List<Advertisement> advertisements) {

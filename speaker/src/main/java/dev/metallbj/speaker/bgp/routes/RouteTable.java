@@ -20,12 +20,14 @@ import java.util.function.BiConsumer;
  * gone. A change of one Service costs the same however many there are.
  */
 public final class RouteTable {
-    private record Origin(IpFamily family, Set<String> advertisements) {}
+    private record Use(String advertisement, boolean draining) {}
+
+    private record Origin(IpFamily family, Set<Use> uses) {}
 
     private final Map<String, Announce> services = new HashMap<>();
 
     /** How many addresses each advertisement, by name, has put behind a prefix. The inner maps are immutable, which makes them small. */
-    private final Map<Cidr, Map<String, Integer>> uses = new HashMap<>();
+    private final Map<Cidr, Map<Use, Integer>> uses = new HashMap<>();
 
     /** Thousands of prefixes share a few routes. */
     private final Map<Origin, Route> routes = new HashMap<>();
@@ -80,9 +82,10 @@ public final class RouteTable {
 
     private void count(Announce announce, int step) {
         forEachPrefix(announce, (prefix, advertisement) -> {
-            Map<String, Integer> counts = new HashMap<>(uses.getOrDefault(prefix, Map.of()));
-            counts.merge(advertisement, step, Integer::sum);
-            counts.remove(advertisement, 0);
+            Use use = new Use(advertisement, announce.draining());
+            Map<Use, Integer> counts = new HashMap<>(uses.getOrDefault(prefix, Map.of()));
+            counts.merge(use, step, Integer::sum);
+            counts.remove(use, 0);
             if (counts.isEmpty()) {
                 uses.remove(prefix);
             } else {
@@ -103,13 +106,24 @@ public final class RouteTable {
     private Route route(Cidr prefix) {
         Origin origin = new Origin(
                 prefix.base().family(), uses.getOrDefault(prefix, Map.of()).keySet());
-        return routes.computeIfAbsent(
-                origin,
-                _ -> Route.of(
-                        origin.family(),
-                        config.advertisements().stream()
-                                .filter(one -> origin.advertisements().contains(one.name()))
-                                .toList(),
-                        config.peers()));
+        return routes.computeIfAbsent(origin, this::compute);
+    }
+
+    private Route compute(Origin origin) {
+        Set<String> all = new HashSet<>();
+        Set<String> ready = new HashSet<>();
+        for (Use use : origin.uses()) {
+            all.add(use.advertisement());
+            if (!use.draining()) {
+                ready.add(use.advertisement());
+            }
+        }
+        return Route.of(
+                origin.family(),
+                config.advertisements().stream()
+                        .filter(ad -> all.contains(ad.name()))
+                        .toList(),
+                ready,
+                config.peers());
     }
 }

@@ -4,6 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.speaker.bgp.state.LocalEnd;
+import dev.metallbj.speaker.datapath.KernelFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The way from this node to a router, as the kernel would take it now.
@@ -30,21 +32,44 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 : RouterDiscovery.find(transport.link());
         String device = transport.link().isEmpty() ? transport.vrf() : transport.link();
         InetAddress source = source(transport, router, device);
-        NetworkInterface link = transport.link().isEmpty()
-                ? NetworkInterface.getByInetAddress(source)
-                : NetworkInterface.getByName(transport.link());
-        List<InterfaceAddress> addresses = link == null ? List.of() : link.getInterfaceAddresses();
-        List<IpAddress> others = addresses.stream()
-                .map(InterfaceAddress::getAddress)
-                .filter(one -> !one.isLoopbackAddress())
-                .map(RouterPath::ip)
-                .sorted()
-                .toList();
         return new RouterPath(
                 source,
                 router,
                 device,
-                new LocalEnd(ip(source), others, addresses.stream().anyMatch(one -> isIn(one, ip(router)))));
+                localEnd(transport, source, router).orElse(new LocalEnd(ip(source), List.of(), false)));
+    }
+
+    /**
+     * Reads the current addresses of the interface that has the source address. Blocks briefly.
+     *
+     * @return empty if the node no longer has the source address
+     */
+    public Optional<LocalEnd> readLocalEnd(Peer.Transport transport) throws IOException {
+        return localEnd(transport, source, router);
+    }
+
+    private static Optional<LocalEnd> localEnd(Peer.Transport transport, InetAddress source, InetAddress router)
+            throws IOException {
+        NetworkInterface link = transport.link().isEmpty()
+                ? NetworkInterface.getByInetAddress(source)
+                : NetworkInterface.getByName(transport.link());
+        if (link == null) {
+            return Optional.empty();
+        }
+        List<InterfaceAddress> addresses = link.getInterfaceAddresses();
+        List<IpAddress> others = addresses.stream()
+                .map(InterfaceAddress::getAddress)
+                .filter(address -> !address.isLoopbackAddress())
+                .map(RouterPath::ip)
+                .sorted()
+                .toList();
+        // With a /32 or /128 address, as from DHCPv6, only the routing table shows what is on the link.
+        boolean onLink = addresses.stream().anyMatch(address -> isIn(address, ip(router)))
+                || new KernelFiles(KernelFiles.PROC)
+                        .routes()
+                        .interfacesOnLinkWith(ip(router))
+                        .contains(link.getName());
+        return Optional.of(new LocalEnd(ip(source), others, onLink));
     }
 
     /** Connecting a datagram socket asks the routing table, and sends nothing. */

@@ -24,12 +24,12 @@ import java.util.function.Consumer;
 final class AdjRibOut {
     private final Map<IpFamily, Map<Cidr, PathAttributes>> routes = new EnumMap<>(IpFamily.class);
     private final Queue<Message> unsent = new ArrayDeque<>();
-    private final Consumer<String> warnings;
+    private final Consumer<SessionWarning> warnings;
     private Set<Cidr> pending = new HashSet<>();
     private Optional<Agreement> agreement = Optional.empty();
     private boolean depreferred;
 
-    AdjRibOut(Consumer<String> warnings) {
+    AdjRibOut(Consumer<SessionWarning> warnings) {
         this.warnings = warnings;
     }
 
@@ -66,6 +66,44 @@ final class AdjRibOut {
         refreshAll();
         encode(agreed);
         agreed.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
+    }
+
+    /** Sends a family again if its next hop has changed, or withdraws it if no next hop is left. */
+    void changeNextHops(Agreement next) {
+        agreement.ifPresent(before -> {
+            for (IpFamily family : IpFamily.values()) {
+                UpdateWriter oldWriter = before.writers().get(family);
+                UpdateWriter newWriter = next.writers().get(family);
+                if (newWriter != null && !newWriter.equals(oldWriter)) {
+                    refresh(family);
+                } else if (newWriter == null && oldWriter != null) {
+                    // The pending prefixes include withdrawals that have not been sent yet.
+                    refresh(family);
+                    unsent.addAll(oldWriter.withdraw(pending.stream()
+                            .filter(prefix -> prefix.base().family() == family)
+                            .toList()));
+                }
+            }
+            agreement = Optional.of(next);
+        });
+    }
+
+    /** Returns a warning for each family that has routes which the established session cannot send. */
+    List<SessionWarning> unsentFamilies() {
+        List<SessionWarning> found = new ArrayList<>();
+        for (IpFamily family : IpFamily.values()) {
+            if (agreement.isPresent()
+                    && !agreement.get().writers().containsKey(family)
+                    && !routes(family).isEmpty()) {
+                found.add(SessionWarning.degraded(
+                        family + " routes are not sent",
+                        agreement.get().families().contains(family)
+                                ? "add an " + family
+                                        + " address to the interface that faces the router, for use as the next hop"
+                                : "enable " + family + " unicast for this neighbor on the router"));
+            }
+        }
+        return found;
     }
 
     void end() {
@@ -107,14 +145,6 @@ final class AdjRibOut {
             UpdateWriter writer = agreed.writers().get(family);
             if (writer != null) {
                 encode(writer);
-            } else if (!routes(family).isEmpty()) {
-                warnings.accept(family + " routes are not sent: "
-                        + (agreed.families().contains(family)
-                                ? "add an "
-                                        + family
-                                        + " address to the interface that faces the router, for use as the"
-                                        + " next hop"
-                                : "enable " + family + " unicast for this neighbor on the router"));
             }
         }
         pending = new HashSet<>();
@@ -135,9 +165,10 @@ final class AdjRibOut {
         groups.forEach((attributes, prefixes) -> {
             PathAttributes sent = depreferred ? attributes.depreferred() : attributes;
             if (!unsent.addAll(writer.announce(prefixes, sent.localPref(), sent.communities()))) {
-                warnings.accept(
+                warnings.accept(SessionWarning.degraded(
                         "routes with " + sent.communities().size()
-                                + " communities are not sent, because they do not fit into a message: remove some from the BGPAdvertisements");
+                                + " communities are not sent, because they do not fit into a message",
+                        "remove some communities from the BGPAdvertisements"));
                 gone.addAll(prefixes);
             }
         });

@@ -30,8 +30,6 @@ public sealed interface Effect {
         /** Another program on this node has a session with the router. */
         EXISTS,
         /** The router has sent a NOTIFICATION. */
-        NOTIFICATION,
-        /** The session is up, and something is amiss. */
-        WARNING
+        NOTIFICATION
     }
 }

@@ -38,10 +38,9 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                 new Open(peer.localAsn(), (int) peer.timers().hold().toSeconds(), identifier, capabilities));
     }
 
-    static List<Capability> capabilities(Peer peer, LocalEnd local, boolean restarted) {
+    static List<Capability> capabilities(Peer peer, LocalEnd local, List<IpFamily> families, boolean restarted) {
         List<Capability> all = new ArrayList<>();
-        // Always both: BIRD 2.0.12 hangs when a family is missing after a graceful restart.
-        for (IpFamily family : IpFamily.values()) {
+        for (IpFamily family : families) {
             all.add(new Capability.Multiprotocol(Optional.of(family)));
         }
         all.add(new Capability.FourOctetAsn(peer.localAsn()));
@@ -72,6 +71,12 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                             + theirs.holdSeconds()
                             + " s: set it to at least 3 s on the router");
         }
+        return negotiate(theirs);
+    }
+
+    /** Returns what both OPEN messages have in common, with next hops from the current local addresses. */
+    Agreement negotiate(Open theirs) {
+        boolean internal = theirs.asn() == ours.asn();
         Predicate<Class<? extends Capability>> both = kind -> ours.has(kind) && theirs.has(kind);
         List<IpFamily> families = Arrays.stream(IpFamily.values())
                 .filter(one -> ours.offers(one) && theirs.offers(one))
@@ -108,6 +113,16 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
         }
     }
 
+    private String capabilityRemedy() {
+        if (peer.families().size() > 1) {
+            return "enable both IPv4 and IPv6 unicast for this neighbor on the router, or use one BGPPeer for each family";
+        }
+        return "enable " + peer.families().getFirst() + " unicast for this neighbor on the router"
+                + (peer.disableMp()
+                        ? ", and remove disableMP if the router requires both families"
+                        : "; the speaker tries both with and without the other family");
+    }
+
     /** What a NOTIFICATION of the router means, and what to change. */
     String explain(Notification notification, int routes) {
         String meaning = switch (notification.error()) {
@@ -124,8 +139,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                 "the router does not support capabilities; the next attempt omits them and carries only"
                         + " IPv4 routes";
             case UNSUPPORTED_CAPABILITY ->
-                "the router reported an unsupported capability: enable IPv4 or IPv6 unicast for this"
-                        + " neighbor on the router";
+                "the router rejected the capabilities in the OPEN message: " + capabilityRemedy();
             case HOLD_TIMER_EXPIRED ->
                 "the router received nothing from this node within the hold time: check the link, or"
                         + " increase holdTime";

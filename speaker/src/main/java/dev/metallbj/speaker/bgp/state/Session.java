@@ -14,7 +14,8 @@ import dev.metallbj.speaker.bgp.wire.Open;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -49,14 +50,18 @@ public final class Session {
     private final DoubleSupplier random;
     private final Queue<Effect> effects = new ArrayDeque<>();
     private final Queue<Message> urgent = new ArrayDeque<>();
-    private final Set<String> warned = new HashSet<>();
-    private final AdjRibOut rib = new AdjRibOut(this::warn);
+    /** Problems that were detected once and last until the connection ends. */
+    private final Set<SessionWarning> connectionWarnings = new LinkedHashSet<>();
+
+    private final AdjRibOut rib = new AdjRibOut(connectionWarnings::add);
 
     private Peer peer;
     private SessionState state = SessionState.ACTIVE;
     private MessageReader reader = new MessageReader();
     private Optional<Handshake> handshake = Optional.empty();
+    private Optional<Open> routerOpen = Optional.empty();
     private Agreement agreement = Agreement.NONE;
+    private FamilyOffer familyOffer;
     private String reason = "";
     private boolean reasonIsFromRouter;
     private boolean restarted = true;
@@ -81,6 +86,7 @@ public final class Session {
         this.nodeIdentifier = nodeIdentifier;
         this.random = random;
         this.dialAt = now;
+        this.familyOffer = new FamilyOffer(peer);
     }
 
     public Peer peer() {
@@ -94,6 +100,28 @@ public final class Session {
     /** Why it is not established, and what to change; empty when it is, and before the first attempt has ended. */
     public String reason() {
         return reason;
+    }
+
+    /** Returns the current problems of the established session. */
+    public List<SessionWarning> warnings() {
+        if (state != SessionState.ESTABLISHED) {
+            return List.of();
+        }
+        List<SessionWarning> warnings = new ArrayList<>(connectionWarnings);
+        warnings.addAll(rib.unsentFamilies());
+        if (peer.gracefulRestart() && !agreement.gracefulRestart()) {
+            warnings.add(SessionWarning.degraded(
+                    "enableGracefulRestart has no effect", "enable graceful restart on the router too"));
+        }
+        // A hold time of 0 in the BGPPeer itself is reported as a configuration warning.
+        if (agreement.hold().isZero()
+                && !peer.timers().hold().isZero()
+                && peer.bfd().isEmpty()) {
+            warnings.add(SessionWarning.degraded(
+                    "the router's hold time is 0, so it keeps the routes of a failed node indefinitely",
+                    "set a hold time on the router, or use BFD"));
+        }
+        return warnings;
     }
 
     /** How many prefixes are meant for the peer. */
@@ -145,7 +173,10 @@ public final class Session {
                 || state == SessionState.ESTABLISHED && opening(before).equals(opening(next))) {
             return;
         }
+        familyOffer = new FamilyOffer(next);
+        // The router must drop its restart state if a family disappears; see FamilyOffer.
         boolean keepsRoutes = canRestartGracefully()
+                && familyOffer.families().containsAll(agreement.families())
                 && next.gracefulRestart()
                 && identity(before).equals(identity(next));
         end(
@@ -174,7 +205,8 @@ public final class Session {
                 peer.timers().hold(),
                 peer.routerId(),
                 peer.gracefulRestart(),
-                peer.dualStack());
+                peer.dualStack(),
+                peer.disableMp());
     }
 
     /** The way to the router may be open again: a pause between attempts ends. */
@@ -190,13 +222,24 @@ public final class Session {
                 peer,
                 local,
                 nodeIdentifier,
-                withoutCapabilities ? List.of() : Handshake.capabilities(peer, local, restarted));
+                withoutCapabilities
+                        ? List.of()
+                        : Handshake.capabilities(peer, local, familyOffer.families(), restarted));
         withoutCapabilities = false;
         handshake = Optional.of(offer);
         reader = new MessageReader();
         urgent.add(offer.ours().message());
         holdUntil = now + OPEN_TIME.toNanos();
         state = SessionState.OPEN_SENT;
+    }
+
+    /** Updates the next hops after the addresses of the session's interface have changed (RFC 4271 section 5.1.3). */
+    public void localAddressesChanged(LocalEnd local) {
+        handshake = handshake.map(current -> new Handshake(current.peer(), local, current.ours()));
+        if (state == SessionState.OPEN_CONFIRM || state == SessionState.ESTABLISHED) {
+            agreement = handshake.orElseThrow().negotiate(routerOpen.orElseThrow());
+            rib.changeNextHops(agreement);
+        }
     }
 
     /**
@@ -218,8 +261,10 @@ public final class Session {
             fail(Kind.DOWN, Optional.empty(), "the router closed the connection" + hint, now);
         } else if (state.isConnected() && reasonIsFromRouter) {
             // For a while after an error, routers hang up without a word.
+            familyOffer.closedSilently();
             failByRouter(Optional.empty(), reason, now);
         } else if (state.isConnected()) {
+            familyOffer.closedSilently();
             fail(
                     Kind.REFUSED,
                     Optional.empty(),
@@ -264,7 +309,8 @@ public final class Session {
         }
         if (state == SessionState.OPEN_SENT) {
             expect(type == MessageType.OPEN, type, ErrorCode.UNEXPECTED_IN_OPEN_SENT);
-            agreement = handshake.orElseThrow().accept(Open.read(message));
+            routerOpen = Optional.of(Open.read(message));
+            agreement = handshake.orElseThrow().accept(routerOpen.get());
             state = SessionState.OPEN_CONFIRM;
             keepAlive(now);
         } else if (state == SessionState.OPEN_CONFIRM) {
@@ -275,8 +321,9 @@ public final class Session {
             if (type == MessageType.ROUTE_REFRESH) {
                 message.refreshedFamily().ifPresent(rib::refresh);
             } else if (type == MessageType.UPDATE && ++updatesReceived == MANY_UPDATES) {
-                warn("the router sends many routes, which the speaker ignores: configure the router to"
-                        + " export no routes to the nodes");
+                connectionWarnings.add(SessionWarning.degraded(
+                        "the router sends many routes, which the speaker ignores",
+                        "configure the router to export no routes to the nodes"));
             }
         }
         holdUntil = patience().isZero() ? NEVER : now + patience().toNanos();
@@ -299,6 +346,9 @@ public final class Session {
             effects.add(new Effect.Report(Kind.NOTIFICATION, notification.toString()));
         }
         withoutCapabilities = notification.error() == ErrorCode.UNSUPPORTED_PARAMETER;
+        if (notification.error() == ErrorCode.UNSUPPORTED_CAPABILITY) {
+            familyOffer.rejected();
+        }
         failByRouter(Optional.empty(), why, now);
     }
 
@@ -308,14 +358,12 @@ public final class Session {
         restarted = false;
         reason = "";
         updatesReceived = 0;
-        warned.clear();
+        connectionWarnings.clear();
         effects.add(new Effect.Report(
                 Kind.UP,
                 "from " + handshake.orElseThrow().local().address() + ", hold time "
                         + agreement.hold().toSeconds() + " s"));
-        if (peer.gracefulRestart() && !agreement.gracefulRestart()) {
-            warn("enableGracefulRestart has no effect: enable graceful restart on the router too");
-        }
+
         rib.begin(agreement);
     }
 
@@ -430,11 +478,5 @@ public final class Session {
 
     private long jittered(long nanos) {
         return (long) (nanos * (1 - random.getAsDouble() / 4));
-    }
-
-    private void warn(String text) {
-        if (warned.add(text)) {
-            effects.add(new Effect.Report(Kind.WARNING, text));
-        }
     }
 }

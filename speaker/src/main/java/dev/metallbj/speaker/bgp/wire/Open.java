@@ -9,6 +9,7 @@ import dev.metallbj.speaker.bgp.wire.Capability.RouteRefresh;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,7 +69,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         return new Message(MessageType.OPEN, body.flip());
     }
 
-    private static void write(Capability capability, ByteBuffer out) {
+    private void write(Capability capability, ByteBuffer out) {
         switch (capability) {
             case Multiprotocol one ->
                 out.put(MULTIPROTOCOL)
@@ -81,9 +82,11 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
                         .putInt(Unicast.word(IpFamily.IPV4))
                         .putShort(Unicast.afi(IpFamily.IPV6));
             case GracefulRestart one -> {
-                out.put(GRACEFUL_RESTART).put((byte) 10).putShort((short)
+                List<IpFamily> families =
+                        Arrays.stream(IpFamily.values()).filter(this::offers).toList();
+                out.put(GRACEFUL_RESTART).put((byte) (2 + 4 * families.size())).putShort((short)
                         ((one.restarted() ? RESTARTED : 0) | one.seconds()));
-                for (IpFamily family : IpFamily.values()) {
+                for (IpFamily family : families) {
                     out.putShort(Unicast.afi(family)).put(Unicast.SAFI).put(FORWARDING);
                 }
             }

@@ -15,7 +15,9 @@ public enum Risk {
     NO_ADDRESS("no_address", "PoolOnNoAddress", false),
 
     /** A pool is advertised on interfaces none of which is in its network. */
-    OTHER_NETWORK("other_network", "PoolOfOtherNetwork", false);
+    OTHER_NETWORK("other_network", "PoolOfOtherNetwork", false),
+    /** This node announces an IP of a subnet that other nodes are in, but this node is not. */
+    OUTSIDE_SUBNET("outside_subnet", "AnnouncedOutsideSubnet", true);
 
     private final String label;
     private final String kind;

@@ -3,8 +3,11 @@ package dev.metallbj.speaker.datapath.judgement;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The IPv4 routes of the main table that matter here.
@@ -17,12 +20,15 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
     public static final Routes NONE = new Routes("", List.of());
 
     private static final int DESTINATION = 1;
+    private static final int GATEWAY = 2;
     private static final int FLAGS = 3;
     private static final int METRIC = 6;
     private static final int MASK = 7;
     private static final int RTF_UP = 0x1;
     private static final int RTF_GATEWAY = 0x2;
     private static final int RTF_REJECT = 0x200;
+    private static final int RTF_LOCAL = 0x8000_0000;
+    private static final int IPV6_COLUMNS = 10;
 
     /** A network behind an interface. */
     public record OnLink(String interfaceName, Cidr network) {}
@@ -39,7 +45,7 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
     public static Routes parse(List<String> lines, ByteOrder order) {
         String defaultInterface = "";
         long lowest = Long.MAX_VALUE;
-        List<OnLink> onLink = new ArrayList<>();
+        Set<OnLink> onLink = new LinkedHashSet<>();
         for (String line : lines) {
             String[] words = line.trim().split("\\s+");
             try {
@@ -56,11 +62,54 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
                     IpAddress network = IpAddress.ofV4(bits(words[DESTINATION], order));
                     onLink.add(new OnLink(words[0], Cidr.containing(network, Integer.bitCount(mask))));
                 }
+                if ((flags & RTF_GATEWAY) != 0) {
+                    onLink.add(new OnLink(words[0], new Cidr(IpAddress.ofV4(bits(words[GATEWAY], order)), 32)));
+                }
             } catch (NumberFormatException _) {
                 // The heading.
             }
         }
-        return new Routes(defaultInterface, onLink);
+        return new Routes(defaultInterface, List.copyOf(onLink));
+    }
+
+    /** Returns these routes and those in the lines of {@code /proc/net/ipv6_route}. Skips malformed lines. */
+    public Routes withIpv6(List<String> lines) {
+        Set<OnLink> all = new LinkedHashSet<>(onLink);
+        for (String line : lines) {
+            // The columns are destination, prefix length, source, prefix length, gateway, metric, two counters, flags
+            // and interface.
+            String[] words = line.trim().split("\\s+");
+            try {
+                int flags = words.length == IPV6_COLUMNS ? Integer.parseUnsignedInt(words[8], 16) : 0;
+                if ((flags & (RTF_UP | RTF_REJECT | RTF_LOCAL)) != RTF_UP) {
+                    continue;
+                }
+                int length = Integer.parseInt(words[1], 16);
+                if ((flags & RTF_GATEWAY) != 0) {
+                    all.add(new OnLink(words[9], new Cidr(ipv6(words[4]), 128)));
+                } else if (length > 0) {
+                    all.add(new OnLink(words[9], Cidr.containing(ipv6(words[0]), length)));
+                }
+            } catch (IllegalArgumentException _) {
+                // A malformed line does not invalidate the others.
+            }
+        }
+        return new Routes(defaultInterface, List.copyOf(all));
+    }
+
+    /** Returns the names of the interfaces through which the address is reachable without a router. */
+    public Set<String> interfacesOnLinkWith(IpAddress ip) {
+        return onLink.stream()
+                .filter(route -> route.network().base().family() == ip.family()
+                        && route.network()
+                                .equals(Cidr.containing(ip, route.network().prefixLength())))
+                .map(OnLink::interfaceName)
+                .collect(Collectors.toSet());
+    }
+
+    private static IpAddress ipv6(String hexadecimal) {
+        byte[] bytes = HexFormat.of().parseHex(hexadecimal);
+        return IpAddress.ofBytes(bytes, 0, bytes.length);
     }
 
     private static int bits(String hexadecimal, ByteOrder order) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.BgpConfig;
@@ -25,6 +26,7 @@ import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.VectorCases;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +40,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Who announces what to which peer, against MetalLB. It differs in one rule: a clash of local preferences costs no Service its route, and the highest wins. */
+/**
+ * Compares the routes that each node sends to each peer with MetalLB's. There are two intended differences:
+ *
+ * <ul>
+ *   <li>If local preferences conflict, the highest wins and no Service loses its route.
+ *   <li>A route gets local preference 0 and the community 65535:0 if it serves only {@code Local} Services whose
+ *       endpoints on the node are all terminating. MetalLB leaves such a route unchanged.
+ * </ul>
+ */
 class BgpAnnounceVectorsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -81,6 +91,7 @@ class BgpAnnounceVectorsTest {
                 new RouteRules(pools, config, node, one.path("ignoreExcludeLB").asBoolean());
         RouteTable table = new RouteTable();
         table.configure(config);
+        Set<String> readyRoutes = new HashSet<>();
         JsonNode expect = one.path("expect").path(node.name());
         for (JsonNode service : one.path("services")) {
             String key = service.path("namespace").asText() + "/"
@@ -93,13 +104,21 @@ class BgpAnnounceVectorsTest {
                         decision instanceof RouteDecision.Withhold(String reason) ? reason : "announce",
                         key + " on " + node.name());
                 table.put(key, decision);
+                if (decision instanceof RouteDecision.Announce announce && !isDraining(service, node.name())) {
+                    config.peers().forEach(peer -> addRoutes(peer.name(), announce, readyRoutes));
+                }
             }
         }
         Map<String, Set<String>> expected = new TreeMap<>();
         expect.path("routes")
                 .forEachEntry((peer, routes) -> expected.put(
                         peer,
-                        routes.valueStream().map(BgpAnnounceVectorsTest::text).collect(Collectors.toSet())));
+                        routes.valueStream()
+                                .map(route -> readyRoutes.contains(peer + " "
+                                                + route.path("prefix").asText())
+                                        ? text(route)
+                                        : atLowestPreference(route))
+                                .collect(Collectors.toSet())));
         Map<String, Set<String>> ours = new TreeMap<>();
         config.peers().forEach(peer -> ours.put(peer.name(), new TreeSet<>()));
         table.takeChanges()
@@ -111,6 +130,29 @@ class BgpAnnounceVectorsTest {
                                                 .sorted()
                                                 .toList())));
         assertEquals(expected, ours, node.name());
+    }
+
+    private static boolean isDraining(JsonNode service, String node) {
+        return service.path("externalTrafficPolicy").asText().equals("Local")
+                && service.path("endpoints")
+                        .valueStream()
+                        .filter(endpoint -> endpoint.path("nodeName").asText().equals(node)
+                                && !endpoint.path("noAddress").asBoolean())
+                        .noneMatch(endpoint -> endpoint.path("ready").asBoolean(true));
+    }
+
+    private static void addRoutes(String peer, RouteDecision.Announce announce, Set<String> routes) {
+        announce.advertisements().stream()
+                .filter(advertisement -> advertisement.isFor(peer))
+                .forEach(advertisement -> announce.ips()
+                        .forEach(ip ->
+                                routes.add(peer + " " + Cidr.containing(ip, advertisement.prefixLength(ip.family())))));
+    }
+
+    private static String atLowestPreference(JsonNode route) {
+        Set<String> communities = new TreeSet<>(Set.of("65535:0"));
+        route.path("communities").forEach(community -> communities.add(community.asText()));
+        return route.path("prefix").asText() + " 0 " + communities;
     }
 
     private static String text(JsonNode route) {

@@ -40,6 +40,7 @@ class RouteRulesTest {
     private final RouteTable table = new RouteTable();
     private NodeView node = new NodeView("worker", Map.of("rack", "a"), false, false);
     private boolean ignoreExcludeLabel;
+    private Optional<IpAddress> uncarried = Optional.empty();
     private TrafficPolicy policy = TrafficPolicy.CLUSTER;
     private Endpoints endpoints = new Endpoints(true, Set.of("elsewhere"));
 
@@ -86,6 +87,38 @@ class RouteRulesTest {
         assertEquals("noLocalEndpoints", decide(IPV4));
         policy = TrafficPolicy.CLUSTER;
         assertEquals("noEndpoints", decide(IPV4));
+    }
+
+    @Test
+    void aNodeWithOnlyTerminatingLocalEndpointsAdvertisesAtTheLowestPreference() {
+        peer("tor", "peerAddress: 192.0.2.1");
+        advertisement("edge", "localPref: 250, communities: ['1:1']");
+        endpoints = new Endpoints(true, Set.of("worker", "elsewhere"), Set.of("elsewhere"));
+        decide(IPV4);
+        assertEquals(
+                List.of("tor 203.0.113.77/32 250 [1:1]"), routes(), "with Cluster, the node forwards to other nodes");
+        policy = TrafficPolicy.LOCAL;
+        decide(IPV4);
+        assertEquals(List.of("tor 203.0.113.77/32 0 [1:1, 65535:0]"), routes());
+        endpoints = new Endpoints(true, Set.of("worker"));
+        decide(IPV4);
+        assertEquals(List.of("tor 203.0.113.77/32 250 [1:1]"), routes());
+    }
+
+    @Test
+    void anIpIsUncarriedIfNoPeerOfItsAdvertisementsCarriesItsFamily() {
+        advertisement("edge", "peers: [four, dual]");
+        decide(IPV4, IPV6);
+        assertEquals(Optional.empty(), uncarried, "a node without peers is not meant to advertise");
+        peer("four", "peerAddress: 192.0.2.1");
+        peer("unlisted", "peerAddress: '2001:db8::1'");
+        decide(IPV4, IPV6);
+        assertEquals(Optional.of(IpAddress.parse(IPV6)), uncarried);
+        decide(IPV4);
+        assertEquals(Optional.empty(), uncarried);
+        peer("dual", "peerAddress: 192.0.2.2, dualStackAddressFamily: true");
+        decide(IPV4, IPV6);
+        assertEquals(Optional.empty(), uncarried);
     }
 
     @Test
@@ -165,8 +198,10 @@ class RouteRulesTest {
                 false,
                 Stream.of(ips).map(IpAddress::parse).toList(),
                 endpoints);
-        RouteDecision decision =
-                new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel).decide(service, Optional.empty());
+        RouteRules rules = new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel);
+        RouteDecision decision = rules.decide(service, Optional.empty());
+        uncarried =
+                decision instanceof RouteDecision.Announce announce ? rules.uncarriedIp(announce) : Optional.empty();
         table.configure(parsed.config());
         table.put("shop/web", decision);
         return decision instanceof RouteDecision.Withhold(String reason) ? reason : "announce";

@@ -39,6 +39,7 @@ class RouteTableTest {
             Optional.empty(),
             false,
             false,
+            false,
             false);
 
     private final BgpConfig config =
@@ -58,6 +59,21 @@ class RouteTableTest {
         assertEquals(Set.of("router"), byPeer().keySet());
         table.put("two", new RouteDecision.Withhold("serviceDeleted"));
         assertEquals(Map.of(), byPeer());
+    }
+
+    @Test
+    void anAggregateHasTheLowestPreferenceOnlyWhileAllOfItsServicesAreDraining() {
+        table.put(
+                "two",
+                new RouteDecision.Announce(
+                        "pool",
+                        List.of(IpAddress.parse("192.0.2.2")),
+                        config.advertisements(),
+                        List.of("router"),
+                        true));
+        assertEquals(200, requireNonNull(byPeer().get("router")).localPref());
+        table.put("one", new RouteDecision.Withhold("serviceDeleted"));
+        assertEquals(0, requireNonNull(byPeer().get("router")).localPref());
     }
 
     @Test

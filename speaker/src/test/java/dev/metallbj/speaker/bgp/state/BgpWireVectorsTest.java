@@ -12,6 +12,7 @@ import dev.metallbj.speaker.VectorCases;
 import dev.metallbj.speaker.bgp.wire.BadMessageException;
 import dev.metallbj.speaker.bgp.wire.Capability;
 import dev.metallbj.speaker.bgp.wire.Message;
+import dev.metallbj.speaker.bgp.wire.MessageReader;
 import dev.metallbj.speaker.bgp.wire.Open;
 import dev.metallbj.speaker.bgp.wire.UpdateWriter;
 import java.nio.ByteBuffer;
@@ -57,6 +58,16 @@ class BgpWireVectorsTest {
                 List.of(Conversation.MODERN.get(0), Conversation.MODERN.get(1), new Capability.FourOctetAsn(asn)));
         assertEquals(one.path("hex").asText(), Conversation.hex(open.message()));
         assertEquals(open, Open.read(open.message()));
+
+        // Intended difference: MetalLB's OPEN always offers both families, and ours only those that the session
+        // carries.
+        Open metalLb = Open.read(new MessageReader().next(bytes(one)).orElseThrow());
+        Open ours = Open.read(new Conversation(Conversation.peer("", false, false, false))
+                .connect()
+                .sent()
+                .getFirst());
+        assertEquals(List.of(true, true), List.of(metalLb.offers(IpFamily.IPV4), metalLb.offers(IpFamily.IPV6)));
+        assertEquals(List.of(true, false), List.of(ours.offers(IpFamily.IPV4), ours.offers(IpFamily.IPV6)));
     }
 
     private static void update(JsonNode input, JsonNode one) {

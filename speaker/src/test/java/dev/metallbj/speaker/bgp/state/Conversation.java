@@ -40,6 +40,10 @@ final class Conversation {
     }
 
     static Peer peer(String password, boolean gracefulRestart) {
+        return peer(password, gracefulRestart, true, false);
+    }
+
+    static Peer peer(String password, boolean gracefulRestart, boolean dualStack, boolean disableMp) {
         return new Peer(
                 "router",
                 64512,
@@ -51,7 +55,8 @@ final class Conversation {
                 Optional.empty(),
                 gracefulRestart,
                 false,
-                true);
+                dualStack,
+                disableMp);
     }
 
     static Conversation inOpenSent() {

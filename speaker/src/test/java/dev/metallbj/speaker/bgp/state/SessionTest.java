@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.speaker.bgp.routes.PathAttributes;
 import dev.metallbj.speaker.bgp.wire.BadMessageException;
 import dev.metallbj.speaker.bgp.wire.Capability;
@@ -131,7 +132,99 @@ class SessionTest {
         talk.receive(Notification.of(ErrorCode.UNSUPPORTED_PARAMETER).message());
         assertEquals(List.of(), Open.read(talk.connect().sent().getFirst()).capabilities());
         session.route(Conversation.prefix("2001:db8:100::1/128"), PLAIN);
-        assertTrue(talk.establish(90).effects().toString().contains("IPv6 routes are not sent"));
+        assertEquals(List.of("IPv6 routes are not sent"), warnings(talk.establish(90)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | false | false | [IPv4]       | [IPv4, IPv6]
+            true  | false | false | [IPv4, IPv6] | [IPv4]
+            true  | false | true  | [IPv4]       | [IPv4]
+            false | true  | false | [IPv4, IPv6] | [IPv4, IPv6]
+            """)
+    void aRejectedOpenSwitchesToTheOtherSetOfFamilies(
+            boolean gracefulRestart, boolean dualStack, boolean disableMp, String first, String second)
+            throws BadMessageException {
+        Peer peer = Conversation.peer("", gracefulRestart, dualStack, disableMp);
+        Conversation explicit = new Conversation(peer);
+        assertEquals(first, nextOffer(explicit));
+        explicit.receive(Notification.of(ErrorCode.UNSUPPORTED_CAPABILITY).message());
+        assertEquals(second, nextOffer(explicit));
+        explicit.session.disconnected(explicit.now);
+        assertEquals(second, nextOffer(explicit), "the router only backs off after the error");
+
+        Conversation silent = new Conversation(peer);
+        for (String expected : List.of(first, second, first)) {
+            assertEquals(expected, nextOffer(silent));
+            silent.session.disconnected(silent.now);
+        }
+    }
+
+    @Test
+    void theGracefulRestartCapabilityListsOnlyTheOfferedFamily() {
+        Message open = new Conversation(Conversation.peer("", true, false, true))
+                .connect()
+                .sent()
+                .getFirst();
+        assertTrue(Conversation.hex(open).endsWith("4006805a00010180"), Conversation.hex(open));
+    }
+
+    @Test
+    void droppingAFamilyFromTheOpenIsNotAGracefulRestart() {
+        Conversation other = new Conversation(Conversation.peer("", true, false, false))
+                .connect()
+                .establish(90);
+        other.session.configure(Conversation.peer("", true, false, true), other.now);
+        assertEquals("6/6", other.outcome());
+    }
+
+    @Test
+    void routesFollowTheNextHopOfTheOtherFamily() {
+        Cidr ipv6 = Conversation.prefix("2001:db8:100::1/128");
+        Cidr deleted = Conversation.prefix("2001:db8:100::2/128");
+        List.of(PREFIX, ipv6, deleted).forEach(prefix -> session.route(prefix, PLAIN));
+        router.readAll(talk.establish(90).sent());
+        session.localAddressesChanged(Conversation.LOCAL);
+        assertEquals(List.of(), talk.sent());
+
+        session.localAddressesChanged(localEnd("2001:db8:2::2"));
+        List<Message> sent = talk.sent();
+        assertEquals(1, sent.size(), "IPv4 routes are not sent again");
+        assertEquals("20010db8000200000000000000000002", router.readAll(sent).attribute(ipv6, 14));
+
+        session.route(deleted, Optional.empty());
+        session.localAddressesChanged(localEnd());
+        assertEquals(Set.of(PREFIX), router.readAll(talk.sent()).routes.keySet());
+        assertEquals(List.of("IPv6 routes are not sent"), warnings(talk));
+
+        session.localAddressesChanged(Conversation.LOCAL);
+        assertEquals(Set.of(PREFIX, ipv6), router.readAll(talk.sent()).routes.keySet());
+        assertEquals(List.of(), warnings(talk));
+    }
+
+    @Test
+    void aRouterThatDisablesTheHoldTimerCausesAWarning() {
+        assertEquals(
+                List.of("the router's hold time is 0, so it keeps the routes of a failed node indefinitely"),
+                warnings(talk.establish(0)));
+    }
+
+    private static LocalEnd localEnd(String... others) {
+        return new LocalEnd(
+                Conversation.LOCAL.address(),
+                Stream.of(others).map(IpAddress::parse).toList(),
+                true);
+    }
+
+    private static List<String> warnings(Conversation conversation) {
+        return conversation.session.warnings().stream()
+                .map(SessionWarning::text)
+                .toList();
+    }
+
+    private static String nextOffer(Conversation conversation) throws BadMessageException {
+        Open open = Open.read(conversation.connect().sent().getFirst());
+        return Stream.of(IpFamily.values()).filter(open::offers).toList().toString();
     }
 
     @Test

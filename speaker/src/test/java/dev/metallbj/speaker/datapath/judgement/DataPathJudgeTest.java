@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.link.Link;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DataPathJudgeTest {
@@ -144,12 +146,51 @@ class DataPathJudgeTest {
         assertEquals(
                 new Routes(
                         "eth0",
-                        List.of(new Routes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
+                        List.of(
+                                new Routes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new Routes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new Routes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
                 Routes.parse(lines, ByteOrder.LITTLE_ENDIAN));
         assertEquals(
                 "eth0",
                 Routes.parse(List.of("eth0 00000000 C6336401 0003 0 0 0 00000000 0 0 0"), ByteOrder.BIG_ENDIAN)
                         .defaultInterface());
+    }
+
+    @Test
+    void ipv6PrefixesAndGatewaysAreOnTheLink() {
+        String line = "%s %s " + "0".repeat(32) + " 00 %s 00000400 00000001 00000000 %s %s";
+        String none = "0".repeat(32);
+        Routes parsed = Routes.NONE.withIpv6(List.of(
+                line.formatted("20010db8000100000000000000000000", "40", none, "00000001", "eth0"),
+                line.formatted(none, "00", "20010db8000200000000000000000001", "00000003", "eth1"),
+                line.formatted("20010db8000300000000000000000000", "40", none, "00200200", "lo"),
+                line.formatted(none, "00", none, "00000001", "tun0"),
+                line.formatted("zz", "40", none, "00000001", "eth0"),
+                "broken"));
+        assertEquals(
+                List.of(Set.of("eth0"), Set.of("eth1"), Set.of(), Set.of()),
+                Stream.of("2001:db8:1::9", "2001:db8:2::1", "2001:db8:2::2", "2001:db8:3::1")
+                        .map(ip -> parsed.interfacesOnLinkWith(IpAddress.parse(ip)))
+                        .toList());
+    }
+
+    @Test
+    void anIpIsOutsideItsSubnetIfOnlyOtherNodesAreInThatSubnet() {
+        Map<String, List<IpAddress>> announced = Map.of(
+                "shop/web", List.of(IpAddress.parse("198.51.100.200"), IpAddress.parse("2001:db8:7::77")),
+                "shop/routed", List.of(IpAddress.parse("203.0.113.1")));
+        Cidr subnet = new Cidr(IpAddress.parse("2001:db8:7::"), 64);
+        Map<NetworkDigest, String> others = Map.of(NetworkDigest.containing(subnet.base(), 64), "node-b");
+        List<Finding> findings = SubnetCheck.check("node-a", announced, others, Routes.NONE);
+        assertEquals(
+                List.of("outside_subnet shop/web"),
+                findings.stream().map(Finding::key).toList());
+        assertTrue(findings.getFirst().message().contains("2001:db8:7::77 but is not in its subnet 2001:db8:7::/64"));
+        assertEquals(
+                List.of(),
+                SubnetCheck.check(
+                        "node-a", announced, others, new Routes("", List.of(new Routes.OnLink("eth0", subnet)))));
     }
 
     private void ignoreArp(int value) {

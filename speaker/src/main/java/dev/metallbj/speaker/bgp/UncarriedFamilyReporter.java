@@ -1,0 +1,86 @@
+package dev.metallbj.speaker.bgp;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
+import dev.metallbj.speaker.report.Source;
+import dev.metallbj.speaker.report.SpeakerReports;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns about Service IPs whose address family no session of this node carries: with an Event on each Service, and with
+ * one log line and one node problem for each pool. Runs on the {@code bgp-routes} thread.
+ */
+final class UncarriedFamilyReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(UncarriedFamilyReporter.class);
+    private static final String REASON = "AddressFamilyNotCarried";
+
+    private record PoolFamily(String pool, IpFamily family) {
+        String remedy() {
+            return "Add a BGPPeer with the router's " + family + " address, or set dualStackAddressFamily: true";
+        }
+
+        Problem problem() {
+            return new Problem(
+                    Severity.WARNING,
+                    REASON,
+                    family + " addresses of pool " + pool,
+                    "Services have such addresses, but no BGP session of this node carries " + family
+                            + " routes for them",
+                    remedy());
+        }
+    }
+
+    private final String node;
+    private final ServiceEvents events;
+    private final SpeakerReports reports;
+    private final Map<String, PoolFamily> services = new HashMap<>();
+    private final Map<PoolFamily, Integer> serviceCounts = new HashMap<>();
+
+    UncarriedFamilyReporter(String node, ServiceEvents events, SpeakerReports reports) {
+        this.node = node;
+        this.events = events;
+        this.reports = reports;
+    }
+
+    /** Records that an IP of the Service has no route. */
+    void add(String service, String pool, IpAddress ip) {
+        PoolFamily key = new PoolFamily(pool, ip.family());
+        if (key.equals(services.get(service))) {
+            return;
+        }
+        remove(service);
+        services.put(service, key);
+        String message =
+                "node \"" + node + "\" does not advertise " + ip + ", because none of its BGP sessions for pool " + pool
+                        + " carries " + ip.family() + " routes. " + key.remedy();
+        events.warning(service, REASON, message);
+        if (serviceCounts.merge(key, 1, Integer::sum) == 1) {
+            LOG.atWarn()
+                    .addKeyValue("event", "addressFamilyNotCarried")
+                    .addKeyValue("service", service)
+                    .log(message);
+            publish();
+        }
+    }
+
+    /** Records that the Service is not affected. */
+    void remove(String service) {
+        PoolFamily key = services.remove(service);
+        if (key != null && serviceCounts.merge(key, -1, Integer::sum) == 0) {
+            serviceCounts.remove(key);
+            publish();
+        }
+    }
+
+    private void publish() {
+        reports.problems(
+                Source.BGP_ROUTES,
+                serviceCounts.keySet().stream().map(PoolFamily::problem).toList());
+    }
+}

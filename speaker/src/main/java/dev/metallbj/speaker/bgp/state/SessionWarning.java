@@ -1,0 +1,28 @@
+package dev.metallbj.speaker.bgp.state;
+
+/**
+ * A problem of an established session.
+ *
+ * @param reason the reason of its Event, and its kind in the speaker's ConfigurationState
+ * @param text what is wrong
+ * @param remedy the suggested fix
+ */
+public record SessionWarning(String reason, String text, String remedy) {
+    private static final String DEGRADED_REASON = "SessionDegraded";
+    private static final String BFD_DOWN_REASON = "BfdDown";
+
+    /** Returns the warning about a BFD session that stays down while the BGP session is established. */
+    public static SessionWarning bfdDown(boolean multiHop, int port) {
+        return new SessionWarning(
+                BFD_DOWN_REASON,
+                "BFD is down although BGP is established, so the router cannot use it to detect a failed node",
+                "enable " + (multiHop ? "multi-hop" : "single-hop")
+                        + " BFD for this neighbor on the router, allow UDP port " + port
+                        + " in both directions, and set ebgpMultiHop if and only if the router uses eBGP multihop");
+    }
+
+    /** Returns a warning with the general reason {@code SessionDegraded}. */
+    public static SessionWarning degraded(String text, String remedy) {
+        return new SessionWarning(DEGRADED_REASON, text, remedy);
+    }
+}
