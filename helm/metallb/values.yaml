@@ -228,6 +228,10 @@ prometheus:
       enabled: true
       labels:
         severity: warning
+    staleCache:
+      enabled: true
+      labels:
+        severity: warning
     noSpeaker:
       enabled: true
       labels:

@@ -229,6 +229,10 @@ prometheus:
       enabled: true
       labels:
         severity: warning
+    staleCache:
+      enabled: true
+      labels:
+        severity: warning
     noSpeaker:
       enabled: true
       labels:

@@ -124,6 +124,9 @@ prometheus.prometheusRule.servicesPending.labels: used
 prometheus.prometheusRule.splitBrainAvoided: group
 prometheus.prometheusRule.splitBrainAvoided.enabled: used
 prometheus.prometheusRule.splitBrainAvoided.labels: used
+prometheus.prometheusRule.staleCache: group
+prometheus.prometheusRule.staleCache.enabled: used
+prometheus.prometheusRule.staleCache.labels: used
 prometheus.prometheusRule.staleConfig: group
 prometheus.prometheusRule.staleConfig.enabled: used
 prometheus.prometheusRule.staleConfig.labels: used

@@ -12,6 +12,7 @@ template for each configured threshold.
       "MetalLBServicesPending" "servicesPending"
       "MetalLBAddressConflict" "addressConflict"
       "MetalLBSplitBrainAvoided" "splitBrainAvoided"
+      "MetalLBStaleCache" "staleCache"
       "MetalLBNoSpeaker" "noSpeaker" }}
 {{- $usage := $own.addressPoolUsage | default dict }}
 {{- $rules := list }}

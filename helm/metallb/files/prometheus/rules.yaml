@@ -81,6 +81,14 @@ groups:
     annotations:
       summary: Speakers can reach each other over ARP or NDP, but gossip is failing
       message: '{{ $labels.pod }} did not take over an IP because a node that gossip declared dead still replies to ARP or NDP. Check that the gossip port (7946 by default) is open for TCP and UDP between the nodes.'
+  - alert: MetalLBStaleCache
+    expr: metallb_k8s_client_cache_stale_bool == 1
+    for: 2m
+    labels:
+      severity: warning
+    annotations:
+      summary: A component is disconnected from the API server
+      message: '{{ $labels.pod }} has been unable to watch the API server for more than 2 minutes. It keeps working from its caches, but does not see new or changed Services. To find the cause, search its log for cachesStale.'
   - alert: MetalLBNoSpeaker
     expr: absent(metallb_build_info{component="speaker"})
     for: 5m

@@ -23,6 +23,24 @@ tests:
   - {eval_time: 150s, alertname: MetalLBStaleConfig, exp_alerts: []}
   - {eval_time: 2m, alertname: MetalLBConfigNotLoaded, exp_alerts: []}
 
+- name: one speaker stays disconnected from the API server, and the controller recovers
+  interval: 30s
+  input_series:
+  - series: metallb_k8s_client_cache_stale_bool{pod="speaker-1"}
+    values: 0 1 1 1 1 1 1 0
+  - series: metallb_k8s_client_cache_stale_bool{pod="controller-1"}
+    values: 0 1 1 1 0 0 0 0
+  alert_rule_test:
+  - {eval_time: 2m, alertname: MetalLBStaleCache, exp_alerts: []}
+  - eval_time: 3m
+    alertname: MetalLBStaleCache
+    exp_alerts:
+    - exp_labels: {severity: warning, pod: speaker-1}
+      exp_annotations:
+        summary: A component is disconnected from the API server
+        message: 'speaker-1 has been unable to watch the API server for more than 2 minutes. It keeps working from its caches, but does not see new or changed Services. To find the cause, search its log for cachesStale.'
+  - {eval_time: 210s, alertname: MetalLBStaleCache, exp_alerts: []}
+
 - name: no configuration is ever loaded
   interval: 30s
   input_series:

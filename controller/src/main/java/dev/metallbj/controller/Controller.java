@@ -29,7 +29,6 @@ import dev.metallbj.runtime.jvm.HeapAfterBurst;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.RequestTimes;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.log.JsonLogging;
@@ -109,7 +108,7 @@ public final class Controller implements AutoCloseable {
         healthPort = HealthHttp.start(arguments, health);
         Metrics metrics = new Metrics();
         metrics.withProcess("controller", version());
-        RequestTimes.show(client, metrics);
+        Clients.exportMetrics(client, metrics);
         ClientMetrics clientMetrics = new ClientMetrics(metrics);
         events = new EventRecorder(
                 client,

@@ -14,7 +14,6 @@ import dev.metallbj.runtime.http.MetricsHttp;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.RequestTimes;
 import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -104,7 +103,7 @@ public final class Speaker {
         Inbox inbox = new Inbox();
 
         KubernetesClient client = Clients.connect(PROGRAM);
-        RequestTimes.show(client, metrics);
+        Clients.exportMetrics(client, metrics);
         EventRecorder events = new EventRecorder(client, PROGRAM, node, metrics, Clock.systemUTC());
         ClientMetrics clientMetrics = new ClientMetrics(metrics);
         ClusterCaches cluster = new ClusterCaches(

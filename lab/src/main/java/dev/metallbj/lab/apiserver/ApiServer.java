@@ -189,6 +189,13 @@ public final class ApiServer implements AutoCloseable {
         copy.putBack(storeFolder());
     }
 
+    /** Makes the next start create a new CA and serving certificate. Call it while the server is stopped. */
+    public void rotateCa() throws IOException {
+        closeClient();
+        Files.delete(certificateFile());
+        Files.delete(folder.resolve("apiserver.key"));
+    }
+
     private Path storeFolder() {
         return folder.resolve("etcd");
     }

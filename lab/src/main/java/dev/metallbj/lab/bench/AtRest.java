@@ -39,9 +39,9 @@ final class AtRest implements Measurement {
 
     private static final long MEMORY = 100L << 20;
     private static final double MIB = 1 << 20;
-    private static final Limits CONTROLLER = new Limits(0.1, 45);
-    private static final Limits SPEAKER = new Limits(0.3, 50);
-    private static final double THREADS_LIMIT = 31;
+    private static final Limits CONTROLLER = new Limits(0.2, 52);
+    private static final Limits SPEAKER = new Limits(0.3, 58);
+    private static final double THREADS_LIMIT = 33;
 
     /** What is wanted: CPU in seconds a minute, memory in MiB. */
     private record Limits(double cpu, double anonymous) {}

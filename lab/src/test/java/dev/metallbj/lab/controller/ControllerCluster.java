@@ -29,7 +29,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,6 +112,13 @@ final class ControllerCluster implements AutoCloseable {
      * @param url by which it reaches the API server
      */
     Controller startReplica(String pod, String url, String... flags) {
+        Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
+        config.setMasterUrl(url + "/");
+        return startReplica(pod, Clients.connect(config, "metallb-controller"), flags);
+    }
+
+    /** Starts one more controller with the given client. The caller closes the controller. */
+    Controller startReplica(String pod, KubernetesClient client, String... flags) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--namespace=" + SYSTEM,
                 "--port=" + freePort(),
@@ -122,10 +128,7 @@ final class ControllerCluster implements AutoCloseable {
                 "--webhook-mode=disabled"));
         arguments.addAll(List.of(flags));
         try {
-            Config config =
-                    Config.fromKubeconfig(Files.readString(server.kubeconfig()).replace(server.url(), url));
-            Controller started = new Controller(
-                    Controller.arguments(arguments, Map.of()), Clients.connect(config, "metallb-controller"), timers);
+            Controller started = new Controller(Controller.arguments(arguments, Map.of()), client, timers);
             started.start();
             return started;
         } catch (Exception failed) {

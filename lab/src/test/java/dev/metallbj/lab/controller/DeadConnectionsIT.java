@@ -10,6 +10,7 @@ import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.Listings;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
@@ -32,6 +33,9 @@ class DeadConnectionsIT {
 
     /** Without news; more than the API server's own minute in earnest. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    private static final ApiTimeouts TIMEOUTS =
+            new ApiTimeouts(ApiTimeouts.DEFAULT.response(), SILENCE, ApiTimeouts.DEFAULT.staleCache());
 
     private static ControllerCluster cluster;
 
@@ -155,7 +159,7 @@ class DeadConnectionsIT {
     private static KubernetesClient connect(HoldingRelay wire) throws IOException {
         String kubeconfig = Files.readString(cluster.server().kubeconfig())
                 .replace(cluster.server().url(), wire.url());
-        return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", SILENCE);
+        return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", TIMEOUTS);
     }
 
     private static io.fabric8.kubernetes.api.model.Service plain(String name) {

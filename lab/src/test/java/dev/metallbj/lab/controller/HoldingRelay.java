@@ -25,6 +25,8 @@ final class HoldingRelay implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicInteger deaths = new AtomicInteger();
+    private final AtomicInteger stallAfterBytes = new AtomicInteger(Integer.MAX_VALUE);
+    private final AtomicInteger stalls = new AtomicInteger();
     private boolean holding;
     private volatile boolean cut;
 
@@ -75,6 +77,24 @@ final class HoldingRelay implements AutoCloseable {
         deaths.incrementAndGet();
     }
 
+    /** Stops forwarding on the next connection that receives more than {@code bytes} from the API server. */
+    void stallOnceAfter(int bytes) {
+        stallAfterBytes.set(bytes);
+    }
+
+    /** Returns how many connections {@link #stallOnceAfter} has stalled. */
+    int stalls() {
+        return stalls.get();
+    }
+
+    private void stallIfDue(long received) throws InterruptedException {
+        int limit = stallAfterBytes.get();
+        if (received > limit && stallAfterBytes.compareAndSet(limit, Integer.MAX_VALUE)) {
+            stalls.incrementAndGet();
+            closed.await();
+        }
+    }
+
     /** @param born the deaths before the connection was made */
     private void staySilent(int born) throws InterruptedException {
         if (deaths.get() != born) {
@@ -114,9 +134,13 @@ final class HoldingRelay implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             byte[] buffer = new byte[16 * 1024];
+            long received = 0;
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                received += length;
                 if (held) {
                     awaitGoingOn();
+                } else {
+                    stallIfDue(received);
                 }
                 staySilent(born);
                 out.write(buffer, 0, length);

@@ -1,13 +1,11 @@
 package dev.metallbj.runtime.kubernetes;
 
-import dev.metallbj.runtime.kubernetes.watch.LiveWatches;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.utils.Utils;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -22,7 +20,6 @@ public final class BoundedRequests {
 
     private final KubernetesClient client;
     private final Duration limit;
-    private final Optional<LiveWatches> watches;
 
     /**
      * With one limit for each request.
@@ -33,7 +30,6 @@ public final class BoundedRequests {
     public BoundedRequests(KubernetesClient client, Duration limit) {
         this.client = limited(client, limit);
         this.limit = limit;
-        this.watches = LiveWatches.of(client);
     }
 
     private static KubernetesClient limited(KubernetesClient client, Duration limit) {
@@ -57,16 +53,9 @@ public final class BoundedRequests {
      * @throws KubernetesClientException as the request, and when the limit was reached: whether the server did what it was asked to is unknown then
      */
     public <T> T make(Function<KubernetesClient, T> request) {
-        long begun = System.nanoTime();
         Alarm alarm = new Alarm(limit);
         try {
             return request.apply(client);
-        } catch (KubernetesClientException failed) {
-            // A connection that is refused fails at once, and those of the watches have ended then.
-            if (failed.getCode() <= 0 && System.nanoTime() - begun >= limit.toNanos() / 2) {
-                watches.ifPresent(silent -> silent.unanswered(begun));
-            }
-            throw failed;
         } finally {
             alarm.cancel();
         }

@@ -2,19 +2,24 @@ package dev.metallbj.runtime.kubernetes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.kubernetes.http.ApiHttpClientFactory;
+import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Lease;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.runtime.kubernetes.watch.LiveWatches;
+import dev.metallbj.runtime.kubernetes.watch.StaleCacheReporter;
+import dev.metallbj.runtime.kubernetes.watch.WatchSupervisor;
+import dev.metallbj.runtime.metrics.Metrics;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.io.File;
@@ -27,8 +32,7 @@ import java.util.Map;
 /** Makes the client of the API server in the shape that fits into 100 MiB. */
 public final class Clients {
 
-    /** Under a CPU limit of 100m a list may take longer than the client's 10 s, and a program that gives up then never starts. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** Where a Pod finds its token, unless the client's own variable names another file. */
     private static final String SERVICE_ACCOUNT_TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
@@ -104,50 +108,67 @@ public final class Clients {
         }
     }
 
-    /** The same with a configuration that is known already, for the lab. */
-    public static KubernetesClient connect(Config config, String program) {
-        return connect(config, program, LiveWatches.SILENCE);
+    /** Creates a client with a given configuration, for tests. */
+    public static KubernetesClient connect(Config config, String component) {
+        return connect(config, component, ApiTimeouts.DEFAULT);
     }
 
-    /**
-     * As {@link #connect(Config, String)}.
-     *
-     * @param silence after which a watch is begun anew
-     */
-    public static KubernetesClient connect(Config config, String program, Duration silence) {
-        ClientThreads threads = new ClientThreads();
-        Config shaped = shaped(config, program);
-        Listings listings = new Listings();
-        RequestTimes times = new RequestTimes();
-        LiveWatches watches = new LiveWatches(silence, threads.reader());
+    /** Creates a client with a given configuration and timeouts, for tests. */
+    public static KubernetesClient connect(Config original, String component, ApiTimeouts timeouts) {
+        Config config = configure(original, component, timeouts);
+        ApiHttpClientFactory factory = new ApiHttpClientFactory(config, timeouts);
+        WatchSupervisor watches = new WatchSupervisor(timeouts, factory::runOnReader);
+        // Later interceptors see a response body earlier: it is decompressed, then filtered, so that lists and watches
+        // keep the same fields, and then escaped.
+        List<Interceptor> interceptors = List.of(
+                new Listings(),
+                watches,
+                new StaleCacheReporter(timeouts),
+                new AsciiWatches(),
+                new LeanAnswers(),
+                new CompressedLists(),
+                new RequestMetricsInterceptor());
         KubernetesClient client = new KubernetesClientBuilder()
-                .withConfig(shaped)
-                .withHttpClientFactory(threads.http())
-                .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor(
-                                TokenRefreshInterceptor.NAME, new TokenRenewal(shaped, threads.http()))
-                        .addOrReplaceInterceptor(Listings.class.getName(), listings)
-                        // What comes later sees the bytes earlier: inflated first, then sieved, so that a list and a
-                        // watch keep the same, then in ASCII.
-                        .addOrReplaceInterceptor(LiveWatches.class.getName(), watches)
-                        .addOrReplaceInterceptor(AsciiWatches.class.getName(), new AsciiWatches())
-                        .addOrReplaceInterceptor(LeanAnswers.class.getName(), new LeanAnswers())
-                        .addOrReplaceInterceptor(CompressedLists.class.getName(), new CompressedLists())
-                        .addOrReplaceInterceptor(RequestTimes.class.getName(), times)
-                        .tag(listings)
-                        .tag(times)
-                        .tag(watches))
+                .withConfig(config)
+                .withHttpClientFactory(factory)
+                .withHttpClientBuilderConsumer(http -> {
+                    http.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, new TokenRenewalInterceptor(config));
+                    for (Interceptor interceptor : interceptors) {
+                        http.addOrReplaceInterceptor(interceptor.getClass().getName(), interceptor)
+                                .tag(interceptor);
+                    }
+                })
                 .withKubernetesSerialization(serialization())
-                .withTaskExecutorSupplier(threads)
+                .withTaskExecutorSupplier(new CallbackThread())
                 .build();
-        watches.belongTo(client);
+        watches.attachTo(client);
         return client;
     }
 
-    private static Config shaped(Config config, String program) {
+    /**
+     * Registers the metrics about a client's requests and caches. They include the clients derived from it.
+     *
+     * @throws IllegalArgumentException if this class did not create the client
+     */
+    public static void exportMetrics(KubernetesClient client, Metrics metrics) {
+        interceptor(client, RequestMetricsInterceptor.class).exportTo(metrics);
+        interceptor(client, StaleCacheReporter.class).exportTo(metrics);
+    }
+
+    /** Returns one of a client's interceptors. Throws if this class did not create the client. */
+    static <T extends Interceptor> T interceptor(KubernetesClient client, Class<T> type) {
+        T interceptor = client.getHttpClient() instanceof Interceptor.RequestTags tags ? tags.getTag(type) : null;
+        if (interceptor == null) {
+            throw new IllegalArgumentException("the client was not created by Clients.connect");
+        }
+        return interceptor;
+    }
+
+    private static Config configure(Config config, String component, ApiTimeouts timeouts) {
         return new ConfigBuilder(config)
-                .withUserAgent(program)
-                .withRequestTimeout((int) REQUEST_TIMEOUT.toMillis())
-                .withConnectionTimeout((int) Duration.ofSeconds(10).toMillis())
+                .withUserAgent(component)
+                .withRequestTimeout((int) timeouts.response().toMillis())
+                .withConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
                 // Whoever asked decides whether and when to ask again; a retry below would hide a lost race or a lost
                 // lease.
                 .withRequestRetryBackoffLimit(0)

@@ -41,13 +41,7 @@ public final class Listings implements Interceptor {
      * @throws IllegalArgumentException for a client that {@link Clients} did not make
      */
     public static Listings of(KubernetesClient client) {
-        if (client.getHttpClient() instanceof RequestTags tags) {
-            Listings own = tags.getTag(Listings.class);
-            if (own != null) {
-                return own;
-            }
-        }
-        throw new IllegalArgumentException("want a client made by Clients");
+        return Clients.interceptor(client, Listings.class);
     }
 
     /**

@@ -1,197 +1,83 @@
 package dev.metallbj.runtime.kubernetes.watch;
 
+import dev.metallbj.runtime.kubernetes.http.RequestQuery;
+import dev.metallbj.runtime.kubernetes.http.TimedExchange;
 import io.fabric8.kubernetes.client.http.AsyncBody;
-import io.fabric8.kubernetes.client.utils.Utils;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
-/**
- * One watch: its answer on the way to the client, and the time since something came. News is read by one thread; the rest is for any.
- */
+/** One watch request, whose events it passes on to fabric8. The reader thread delivers them; the rest is thread-safe. */
 final class OpenWatch implements AsyncBody.Consumer<List<ByteBuffer>> {
 
-    private static final String REVISION = "resourceVersion=";
-
-    /** What an API server says that does not know the client's revision any more; the client then lists everything anew. */
-    private static final byte[] GONE = """
+    /** The event with which an API server rejects an expired resourceVersion. It makes an informer relist. */
+    private static final byte[] GONE_EVENT = """
             {"type":"ERROR","object":{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure",\
-            "message":"the revision is not the one of this store","reason":"Expired","code":410}}
+            "message":"the resourceVersion is newer than that of the API server","reason":"Expired","code":410}}
             """.getBytes(StandardCharsets.US_ASCII);
 
-    private final AsyncBody.Consumer<List<ByteBuffer>> client;
+    private final AsyncBody.Consumer<List<ByteBuffer>> consumer;
     private final URI uri;
-    private final long silence;
-    private volatile AsyncBody answer = new NoAnswer();
+    private volatile boolean unverified;
 
-    /** Whether the client waits for more, and since when; while it works on what came, silence is its own. */
-    private volatile boolean listening;
+    /** Whether the last buffer ended in the middle of an event. */
+    private boolean insideEvent;
 
-    private volatile long since;
-    private volatile boolean givenUp;
-    private volatile boolean doubtful;
-
-    /** The last piece ended in the middle of a line. */
-    private boolean inLine;
-
-    /**
-     * Of a request that is about to be sent.
-     *
-     * @param client gets what comes
-     * @param silence nanoseconds without news after which it is given up
-     */
-    OpenWatch(AsyncBody.Consumer<List<ByteBuffer>> client, URI uri, long silence) {
-        this.client = client;
+    OpenWatch(AsyncBody.Consumer<List<ByteBuffer>> consumer, URI uri) {
+        this.consumer = consumer;
         this.uri = uri;
-        this.silence = silence;
-    }
-
-    /** The answer has begun. */
-    void begin(AsyncBody body) {
-        since = System.nanoTime();
-        listening = true;
-        answer = body;
-        lookAfter(silence);
     }
 
     URI uri() {
         return uri;
     }
 
-    /** What is watched: the same for each watch that goes on where this one ends. */
-    String name() {
-        return uri.toString().replaceFirst(REVISION + "[^&]*", "");
+    /** Returns a key that is the same for this watch and for each watch that resumes it. */
+    String key() {
+        return uri.toString().replaceFirst("resourceVersion=[^&]*", "");
     }
 
-    /** From where on it watches; empty where that is no number. */
-    OptionalLong revision() {
-        for (String part : uri.getQuery().split("&", -1)) {
-            if (part.startsWith(REVISION)) {
-                return number(part.substring(REVISION.length()));
-            }
+    /** Returns the resourceVersion at which the watch starts, if it is a number. */
+    OptionalLong resourceVersion() {
+        return ResourceVersionProbe.parse(
+                RequestQuery.parameter(uri, "resourceVersion").orElse(""));
+    }
+
+    /** Sets whether the API server's resourceVersion may be lower than {@link #resourceVersion}. */
+    void setUnverified(boolean unverified) {
+        this.unverified = unverified;
+    }
+
+    boolean isUnverified() {
+        return unverified;
+    }
+
+    /** Makes the informer relist. Must run on the reader thread. */
+    void forceRelist(TimedExchange exchange) {
+        if (insideEvent) {
+            // The next watch is unverified too, and it starts between two events.
+            exchange.abort(new IOException("restarting the watch in order to relist"));
+            return;
         }
-        return OptionalLong.empty();
-    }
-
-    static OptionalLong number(String revision) {
         try {
-            return OptionalLong.of(Long.parseLong(revision));
-        } catch (NumberFormatException opaque) {
-            return OptionalLong.empty();
-        }
-    }
-
-    /** Sets whether the store may have gone back behind {@link #revision}. */
-    void doubt(boolean isDoubtful) {
-        doubtful = isDoubtful;
-    }
-
-    boolean isDoubtful() {
-        return doubtful;
-    }
-
-    /** Whether it was ended here, and not by the client, which does that after some minutes and when nobody watches any more. */
-    boolean isGivenUp() {
-        return givenUp;
-    }
-
-    boolean isOver() {
-        return answer.done().isDone();
-    }
-
-    /** Whether the client has waited in vain since that moment, in monotonic nanoseconds. */
-    boolean isSilentSince(long moment) {
-        return listening && since - moment < 0;
-    }
-
-    /** Ends the connection; the client begins the watch anew where it was. */
-    void giveUp() {
-        givenUp = true;
-        answer.cancel();
-    }
-
-    /** Has the client list everything anew. On the thread that reads news. */
-    void expire() throws Exception {
-        if (inLine) {
-            giveUp(); // The next one is doubtful too, and begins with a line.
-        } else {
-            doubtful = false;
-            client.consume(List.of(ByteBuffer.wrap(GONE.clone())), new Demand(answer));
+            unverified = false;
+            consumer.consume(List.of(ByteBuffer.wrap(GONE_EVENT.clone())), exchange);
+        } catch (Exception e) {
+            unverified = true;
+            exchange.abort(e);
         }
     }
 
     @Override
-    public void consume(List<ByteBuffer> pieces, AsyncBody body) throws Exception {
-        listening = false;
-        for (ByteBuffer piece : pieces) {
-            if (piece.hasRemaining()) {
-                inLine = piece.get(piece.limit() - 1) != '\n';
+    public void consume(List<ByteBuffer> buffers, AsyncBody body) throws Exception {
+        for (ByteBuffer buffer : buffers) {
+            if (buffer.hasRemaining()) {
+                insideEvent = buffer.get(buffer.limit() - 1) != '\n';
             }
         }
-        client.consume(pieces, new Demand(body));
-    }
-
-    private void lookAfter(long nanos) {
-        var _ = Utils.schedule(Runnable::run, this::look, nanos, TimeUnit.NANOSECONDS);
-    }
-
-    private void look() {
-        if (isOver()) {
-            return;
-        }
-        long left = listening ? silence - (System.nanoTime() - since) : silence;
-        if (left > 0) {
-            lookAfter(left);
-        } else {
-            giveUp();
-        }
-    }
-
-    /** The answer as the client knows it; tells when the client waits for more. */
-    private final class Demand implements AsyncBody {
-
-        private final AsyncBody body;
-
-        Demand(AsyncBody body) {
-            this.body = body;
-        }
-
-        @Override
-        public void consume() {
-            since = System.nanoTime();
-            listening = true;
-            body.consume();
-        }
-
-        @Override
-        public CompletableFuture<Void> done() {
-            return body.done();
-        }
-
-        @Override
-        public void cancel() {
-            body.cancel();
-        }
-    }
-
-    /** Before the answer begins. */
-    private static final class NoAnswer implements AsyncBody {
-
-        private final CompletableFuture<Void> done = new CompletableFuture<>();
-
-        @Override
-        public void consume() {}
-
-        @Override
-        public CompletableFuture<Void> done() {
-            return done;
-        }
-
-        @Override
-        public void cancel() {}
+        consumer.consume(buffers, body);
     }
 }

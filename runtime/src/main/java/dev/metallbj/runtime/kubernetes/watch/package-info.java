@@ -1,11 +1,12 @@
 /**
- * Owns what is known of the client's watches besides their news: whether their connections still carry anything, and whether the API server still
- * knows what they have seen.
+ * Supervises the client's watches: restarts those that may be dead, relists after an etcd restore, and reports stale
+ * caches.
  *
- * <p>An edge, inside of the client: {@code LiveWatches} sees each request and its answer. Threads: the client's that reads answers, and its timer. Must not
- * know what is watched, or by whom.
+ * <p>The classes are HTTP interceptors, so they cover JOSDK's informers as well as our own. They run on the client's
+ * reader and timer threads, and do not know who uses a watch.
  *
- * <p>Source: Kubernetes API concepts (watch bookmarks, 410 Gone); the cache of kube-apiserver 1.34, which sends a bookmark about a minute after the one before.
+ * <p>Sources: Kubernetes API concepts (watch bookmarks, 410 Gone), and the watch cache of kube-apiserver 1.34, which
+ * sends a bookmark about once a minute.
  */
 @NullMarked
 package dev.metallbj.runtime.kubernetes.watch;

@@ -1,5 +1,6 @@
-package dev.metallbj.runtime.kubernetes.transport;
+package dev.metallbj.runtime.kubernetes.http;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,43 +8,52 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.metrics.ExpositionText;
+import dev.metallbj.runtime.metrics.Metrics;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
-import java.io.EOFException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a real API server, which the lab's tests use, does not do on demand. */
+/** Tests the client against behavior that a real API server does not show on demand. */
 @Timeout(90)
-class TransportTest {
+class ApiHttpClientTest {
 
     private TlsServer server;
     private KubernetesClient client;
@@ -65,9 +75,9 @@ class TransportTest {
         Future<HttpResponse<String>> first = send(request());
         SSLSocket connection = server.accept();
         String request = TlsServer.answer(connection, "one");
-        assertTrue(
-                request.startsWith("GET /api?name=a%20%C3%A4 HTTP/1.1\r\nHost: 127.0.0.1:" + server.port() + "\r\n"),
-                request);
+        assertTrue(request.startsWith("GET /api?name=a%20%C3%A4 HTTP/1.1\r\n"), request);
+        assertTrue(request.contains("\r\nHost: 127.0.0.1:" + server.port() + "\r\n"), request);
+        assertEquals("TLS_CHACHA20_POLY1305_SHA256", connection.getSession().getCipherSuite());
         assertEquals("one", first.get().body());
         assertEquals("3", first.get().header("CONTENT-length"));
 
@@ -87,10 +97,9 @@ class TransportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-    void aServerWithoutX25519IsAskedAgain(String protocol) throws Exception {
+    void aServerWithoutX25519IsSupported(String protocol) throws Exception {
         server.allowOnly(protocol, "secp256r1");
         Future<HttpResponse<String>> response = send(request().post("text/plain", "write"));
-        assertThrows(SSLException.class, server.accept()::startHandshake);
         TlsServer.answer(server.accept(), "done");
         assertEquals("done", response.get().body());
     }
@@ -125,21 +134,25 @@ class TransportTest {
         Future<HttpResponse<String>> response = send(request().patch("text/plain", "write"));
         TlsServer.read(connection);
         TlsServer.hangUp(connection);
-        assertFails(EOFException.class, response);
+        assertFails(IOException.class, response);
     }
 
     @Test
     void aWriteThatWaitedForLongerThanItsLimitIsNotSent() throws Exception {
         Socket connection = usedConnection();
         CompletableFuture<Void> busy = new CompletableFuture<>();
-        DirectClient.Settings settings =
-                (DirectClient.Settings) client.getHttpClient().newBuilder();
-        settings.getClientFactory().reader().execute(busy::join);
+        ApiHttpClient.Builder builder =
+                (ApiHttpClient.Builder) client.getHttpClient().newBuilder();
+        builder.getClientFactory().runOnReader(busy::join);
         assertFails(
-                TimeoutException.class,
+                HttpTimeoutException.class,
                 send(request().patch("text/plain", "late").timeout(10, TimeUnit.MILLISECONDS)));
         busy.complete(null);
-        assertEquals(-1, connection.getInputStream().read());
+
+        // The write would have taken the idle connection, so the next bytes on it show that nothing was sent.
+        Future<HttpResponse<String>> next = send(request());
+        assertTrue(TlsServer.answer(connection, "next").startsWith("GET "));
+        assertEquals("next", next.get().body());
     }
 
     @Test
@@ -147,7 +160,7 @@ class TransportTest {
         Socket connection = usedConnection();
         Future<HttpResponse<String>> response = send(request().timeout(2, TimeUnit.SECONDS));
         TlsServer.read(connection);
-        assertFails(SocketTimeoutException.class, response);
+        assertFails(HttpTimeoutException.class, response);
         assertEquals(-1, connection.getInputStream().read());
     }
 
@@ -183,7 +196,7 @@ class TransportTest {
         TlsServer.read(connection);
         TlsServer.write(connection, "HTTP/1.1 200 OK|Content-Length: 9||half");
         TlsServer.hangUp(connection);
-        assertFails(EOFException.class, response);
+        assertFails(IOException.class, response);
     }
 
     @Test
@@ -231,8 +244,129 @@ class TransportTest {
                 assertTrue(TlsServer.read(tunnel).startsWith("CONNECT 127.0.0.1:" + server.port()));
             }
             use(config.withNoProxy("127.0.0.1"));
-            assertInstanceOf(DirectClient.class, client.getHttpClient());
+            usedConnection();
         }
+    }
+
+    /** The cancellation timer may lose the race against the sending thread when a paused process resumes. */
+    @Test
+    void aBodyCannotBeReadAfterItsDeadline() throws IOException {
+        byte[] content = {1, 2, 3};
+        assertArrayEquals(content, new ExpiringBody(content, System.nanoTime() + Long.MAX_VALUE / 2).readAllBytes());
+        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, System.nanoTime())::readAllBytes);
+        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, System.nanoTime())::read);
+    }
+
+    @Test
+    void aStalledBodyFailsClosesItsConnectionAndCountsAsUnreachable() throws Exception {
+        useResponseTimeout(Duration.ofSeconds(1));
+        Metrics metrics = new Metrics();
+        Clients.exportMetrics(client, metrics);
+        Future<HttpResponse<String>> response = send(request().timeout(30, TimeUnit.SECONDS));
+        Socket connection = server.accept();
+        TlsServer.read(connection);
+        TlsServer.write(connection, "HTTP/1.1 200 OK|Content-Length: 9||half");
+
+        assertFails(HttpTimeoutException.class, response);
+        assertEquals(-1, connection.getInputStream().read());
+        ByteArrayOutputStream scrape = new ByteArrayOutputStream();
+        metrics.writeTo(scrape);
+        assertEquals(
+                1,
+                ExpositionText.parse(scrape.toString(StandardCharsets.UTF_8))
+                        .value("metallb_k8s_client_request_failures_total{reason=\"unreachable\"}"));
+    }
+
+    @Test
+    void aSlowBodyMayTakeLongerThanTheIdleTimeout() throws Exception {
+        useResponseTimeout(Duration.ofSeconds(1));
+        Future<HttpResponse<String>> response = send(request().timeout(30, TimeUnit.SECONDS));
+        Socket connection = server.accept();
+        TlsServer.read(connection);
+        TlsServer.write(connection, "HTTP/1.1 200 OK|Content-Length: 15||");
+        for (int i = 0; i < 15; i++) {
+            Thread.sleep(100);
+            TlsServer.write(connection, "x");
+        }
+        assertEquals("x".repeat(15), response.get().body());
+    }
+
+    @Test
+    void aRequestWithoutItsOwnTimeoutGetsTheDefault() throws Exception {
+        useResponseTimeout(Duration.ofMillis(100));
+        assertFails(HttpTimeoutException.class, send(request()));
+    }
+
+    @Test
+    void theCaFileIsReloadedUnlessItIsInvalid(@TempDir Path directory) throws Exception {
+        Path caFile = directory.resolve("ca.crt");
+        String otherCa;
+        try (TlsServer other = new TlsServer()) {
+            otherCa = other.authorityPem();
+        }
+        Files.writeString(caFile, otherCa);
+        use(config().withCaCertData(null).withCaCertFile(caFile.toString()));
+        assertNoRequestArrives();
+
+        Files.writeString(caFile, otherCa + server.authorityPem());
+        assertNewConnectionWorks();
+
+        for (String invalid : List.of("", "not a certificate")) {
+            Files.writeString(caFile, invalid);
+            assertNewConnectionWorks();
+        }
+        Files.delete(caFile);
+        assertNewConnectionWorks();
+
+        // The server could resume the earlier TLS sessions without showing its certificate.
+        Files.writeString(caFile, otherCa);
+        assertNoRequestArrives();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSecondAddressOfANameIsUsedIfItsCertificateHasTheName(boolean hasName) throws Exception {
+        InetAddress second = InetAddress.ofLiteral("127.0.0.2");
+        server.close();
+        server = new TlsServer(second, hasName ? List.of("localhost") : List.of());
+        // A bound socket that does not listen refuses connections.
+        try (Socket first = new Socket()) {
+            first.bind(new InetSocketAddress(InetAddress.getByName("localhost"), server.port()));
+            Config config = config().withMasterUrl("https://localhost:" + server.port())
+                    .withRequestRetryBackoffLimit(0)
+                    .withHttp2Disable(true)
+                    .build();
+            client.close();
+            client = new KubernetesClientBuilder()
+                    .withConfig(config)
+                    .withHttpClientFactory(new ApiHttpClientFactory(
+                            config, ApiTimeouts.DEFAULT, _ -> new InetAddress[] {first.getLocalAddress(), second}))
+                    .build();
+
+            assertFails(ConnectException.class, send(request()));
+            if (hasName) {
+                var session = (ExtendedSSLSession) ((SSLSocket) usedConnection()).getSession();
+                assertEquals(List.of(new SNIHostName("localhost")), session.getRequestedServerNames());
+            } else {
+                assertNoRequestArrives();
+            }
+        }
+    }
+
+    private void assertNewConnectionWorks() throws Exception {
+        Future<HttpResponse<String>> response = send(request());
+        Socket connection = server.accept();
+        TlsServer.read(connection);
+        TlsServer.write(connection, "HTTP/1.1 200 OK|Connection: close|Content-Length: 2||ok");
+        assertEquals("ok", response.get().body());
+    }
+
+    private void useResponseTimeout(Duration timeout) throws GeneralSecurityException {
+        client.close();
+        client = Clients.connect(
+                config().build(),
+                "test",
+                new ApiTimeouts(timeout, ApiTimeouts.DEFAULT.watchIdle(), ApiTimeouts.DEFAULT.staleCache()));
     }
 
     private ConfigBuilder config() throws GeneralSecurityException {
@@ -262,13 +396,10 @@ class TransportTest {
         return connection;
     }
 
-    /** Neither with X25519 alone nor with all groups. */
     private void assertNoRequestArrives() throws IOException {
         Future<HttpResponse<String>> response = send(request());
-        for (int attempt = 0; attempt < 2; attempt++) {
-            Socket connection = server.accept();
-            assertThrows(IOException.class, () -> TlsServer.read(connection));
-        }
+        Socket connection = server.accept();
+        assertThrows(IOException.class, () -> TlsServer.read(connection));
         assertFails(SSLHandshakeException.class, response);
     }
 

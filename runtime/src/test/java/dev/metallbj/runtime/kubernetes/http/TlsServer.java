@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes.transport;
+package dev.metallbj.runtime.kubernetes.http;
 
 import dev.metallbj.runtime.http.CertificateExtensions;
 import dev.metallbj.runtime.http.CertificateWriter;
@@ -26,19 +26,23 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.security.auth.x500.X500Principal;
 
-/** A server on loopback whose every step the test makes itself. */
+/** A TLS server on loopback that the test drives step by step. */
 final class TlsServer implements AutoCloseable {
 
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
     private final X509Certificate certificate;
     private final SSLServerSocket socket;
     private final List<Socket> accepted = new ArrayList<>();
 
-    /** With a certificate of its own for 127.0.0.1, and for no name. */
+    /** Listens on 127.0.0.1, with a self-signed certificate for that address. */
     TlsServer() throws IOException, GeneralSecurityException {
-        InetAddress address = InetAddress.ofLiteral("127.0.0.1");
+        this(InetAddress.ofLiteral("127.0.0.1"), List.of());
+    }
+
+    /** Listens on a loopback address, with a self-signed certificate for that address and the given names. */
+    TlsServer(InetAddress address, List<String> names) throws IOException, GeneralSecurityException {
         KeyPair pair = CertificateWriter.newKey();
         X500Principal name = new X500Principal("CN=api");
         certificate = CertificateWriter.write(
@@ -47,7 +51,7 @@ final class TlsServer implements AutoCloseable {
                         pair.getPublic(),
                         Instant.EPOCH,
                         Instant.now().plus(Duration.ofDays(1)),
-                        List.of(CertificateExtensions.names(List.of(), List.of(address)))),
+                        List.of(CertificateExtensions.names(names, List.of(address)))),
                 name,
                 pair.getPrivate());
         KeyStore store = KeyStore.getInstance("JKS");
@@ -58,16 +62,24 @@ final class TlsServer implements AutoCloseable {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
         socket = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0, 10, address);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        // Like a server written in Go, follow the client's order of cipher suites.
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setUseCipherSuitesOrder(false);
+        socket.setSSLParameters(parameters);
     }
 
     int port() {
         return socket.getLocalPort();
     }
 
-    /** As a kubeconfig has it. */
+    /** Returns the certificate in base64, as in a kubeconfig. */
     String authority() throws GeneralSecurityException {
         return Base64.getEncoder().encodeToString(certificate.getEncoded());
+    }
+
+    String authorityPem() throws GeneralSecurityException {
+        return "-----BEGIN CERTIFICATE-----\n" + authority() + "\n-----END CERTIFICATE-----\n";
     }
 
     void allowOnly(String protocol, String group) {
@@ -80,7 +92,7 @@ final class TlsServer implements AutoCloseable {
     SSLSocket accept() throws IOException {
         Socket client = socket.accept();
         accepted.add(client);
-        client.setSoTimeout(PATIENCE_MILLIS);
+        client.setSoTimeout(TIMEOUT_MILLIS);
         return (SSLSocket) client;
     }
 

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes.transport;
+package dev.metallbj.runtime.kubernetes.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

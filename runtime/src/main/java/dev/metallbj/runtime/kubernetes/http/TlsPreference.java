@@ -1,15 +1,16 @@
-package dev.metallbj.runtime.kubernetes.transport;
+package dev.metallbj.runtime.kubernetes.http;
 
 import javax.net.ssl.SSLParameters;
 
 /**
- * How the client likes to talk to the API server: ChaCha20 before AES (RFC 8446 section B.4, RFC 7905).
+ * The TLS parameters for the API server, which prefer ChaCha20 to AES (RFC 8446 section B.4, RFC 7905).
  *
- * <p>The JVM has AES and its authentication (GCM) as machine code for C2 only, which these programs do without. Compiled by C1 a megabyte costs 180 ms of
- * CPU with AES-GCM and 27 ms with ChaCha20-Poly1305. A server written in Go follows the client's order. One that may not use ChaCha20 takes AES.
+ * <p>Only the C2 compiler has intrinsics for AES-GCM, and the components run without it. With C1, one megabyte takes
+ * 180 ms of CPU time with AES-GCM and 27 ms with ChaCha20-Poly1305. Servers written in Go follow the client's order,
+ * and choose AES if they may not use ChaCha20.
  */
 final class TlsPreference {
-    private static final String[] SUITES = {
+    private static final String[] CIPHER_SUITES = {
         "TLS_CHACHA20_POLY1305_SHA256",
         "TLS_AES_128_GCM_SHA256",
         "TLS_AES_256_GCM_SHA384",
@@ -25,8 +26,8 @@ final class TlsPreference {
 
     private TlsPreference() {}
 
-    /** A new object, which the caller may change. */
+    /** Returns a new object, which the caller may change. */
     static SSLParameters parameters() {
-        return new SSLParameters(SUITES, PROTOCOLS);
+        return new SSLParameters(CIPHER_SUITES, PROTOCOLS);
     }
 }

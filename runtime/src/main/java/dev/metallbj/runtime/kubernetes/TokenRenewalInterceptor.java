@@ -2,20 +2,21 @@ package dev.metallbj.runtime.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
-import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The client's renewal of tokens, every minute and after 401, but without sending the refused request once more: whoever asked decides whether to ask
- * again. A write that is repeated in here would not be preceded by a look at the Lease.
+ * Renews the token as fabric8 does, every minute and after a 401 response, but does not repeat the rejected request.
+ * The caller decides whether to retry, because it must check the Lease before each write.
  */
-final class TokenRenewal extends TokenRefreshInterceptor {
+final class TokenRenewalInterceptor extends TokenRefreshInterceptor {
 
-    TokenRenewal(Config config, HttpClient.Factory factory) {
-        super(config, factory, Instant.now());
+    TokenRenewalInterceptor(Config config) {
+        // The factory is used only for requests to an OpenID Connect provider.
+        super(config, new JdkHttpClientFactory(), Instant.now());
     }
 
     @Override
