@@ -55,6 +55,9 @@ final class RequestMetricsInterceptor implements Interceptor {
                 "metallb_k8s_client_request_failures_total",
                 "Number of failed requests to the API server, excluding Not Found and Conflict responses",
                 "reason");
+        // The series start at 0, so that increase() sees the first failure.
+        List.of("unauthorized", "forbidden", "throttled", "server_error", "unreachable")
+                .forEach(failures::series);
         families = Optional.of(new Families(durations, failures));
     }
 
