@@ -60,6 +60,9 @@ spec:
         {{- if include "metallb.hasObjects" . }}
         - --objects-configmap={{ include "metallb.objectsName" . }}
         {{- end }}
+        {{- if eq (toString .Values.controller.annotationCopies) "false" }}
+        - --annotation-copies=false
+        {{- end }}
         {{- range .Values.controller.extraArgs }}
         - {{ . | quote }}
         {{- end }}

@@ -126,6 +126,7 @@ public final class Controller implements AutoCloseable {
                 arguments.get(CommonFlags.LB_CLASS),
                 timers.reassignmentGracePeriod(),
                 timers.homeCorrectionDelay(),
+                arguments.get(ControllerFlags.ANNOTATION_COPIES),
                 thread,
                 configuration,
                 speakers,

@@ -93,6 +93,14 @@ final class ControllerFlags {
                             + " assumed to be supported.")
             .orElseFrom("METALLB_PROCESSORS");
 
+    static final Flag<Boolean> ANNOTATION_COPIES = Flag.of(
+            "annotation-copies",
+            ValueType.bool(),
+            true,
+            "Copy each Service's home node and address history from its status into the annotations metallb.io/home"
+                    + " and metallb.io/address-history. Set to false if Terraform or an admission policy manages"
+                    + " Service annotations.");
+
     static final Flag<Duration> LEASE_DURATION = Flag.of(
             "lease-duration",
             ValueType.duration(),
@@ -149,6 +157,7 @@ final class ControllerFlags {
                 WEBHOOK_SECRET,
                 STATUS_PAGE_PORT,
                 OBJECTS_CONFIGMAP,
+                ANNOTATION_COPIES,
                 PROCESSORS,
                 LEASE_DURATION,
                 LEASE_RENEW_DEADLINE,

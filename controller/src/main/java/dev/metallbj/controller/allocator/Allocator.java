@@ -196,6 +196,12 @@ public final class Allocator {
         return Optional.ofNullable(pools.poolOf(addresses)).map(AllocatorPool::name);
     }
 
+    /** Returns whether the Service can get an IP of this pool without requesting it. */
+    public boolean assignsAutomatically(String poolName, Applicant applicant) {
+        AllocatorPool pool = pools.byName(poolName);
+        return pool != null && pool.pool().autoAssign() && pool.closedWithoutRequest(applicant) == null;
+    }
+
     /** All assignments, in no order; a view that is valid until the next change. */
     public Collection<Assignment> assignments() {
         return Collections.unmodifiableCollection(assignments.values());

@@ -41,8 +41,11 @@ final class AnnouncerWatch implements AutoCloseable {
     private final Informers advertisementWatch;
     private final ObjectCache<SpeakerPod> pods;
     private final ObjectCache<dev.metallbj.crd.L2Advertisement> advertisements;
-    private final Consumer<String> ready;
+    private final Consumer<String> listener;
     private final Map<String, NodeFacts> nodes = new ConcurrentHashMap<>();
+    /** The keys of the Pods whose version needs the home annotation. */
+    private final Set<String> olderPods = ConcurrentHashMap.newKeySet();
+
     private final Set<String> notReady = ConcurrentHashMap.newKeySet();
 
     /** Of the ready Pods, by the Pods' keys. */
@@ -58,10 +61,10 @@ final class AnnouncerWatch implements AutoCloseable {
      *
      * @param client through which nobody else watches Pods
      * @param namespace the operator's
-     * @param ready is told of each node whose speaker has become ready; on the client's thread, must not block
+     * @param listener receives each node whose speaker Pod changed its readiness or version; on the client's thread, must not block
      */
-    AnnouncerWatch(KubernetesClient client, String namespace, Consumer<String> ready) {
-        this.ready = ready;
+    AnnouncerWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
+        this.listener = listener;
         // What a watch tells is read as the class that the client knows for the kind.
         client.getKubernetesSerialization().registerKubernetesResource(SpeakerPod.class);
         podWatch = new Informers(client);
@@ -120,6 +123,11 @@ final class AnnouncerWatch implements AutoCloseable {
         return notReady.contains(node);
     }
 
+    /** Returns whether the label or image tag of any speaker Pod names a version that needs the home annotation. */
+    boolean hasOlderPods() {
+        return !olderPods.isEmpty();
+    }
+
     /** Of every node that is known. Any thread. */
     Set<String> nodeNames() {
         return nodes.keySet();
@@ -159,11 +167,12 @@ final class AnnouncerWatch implements AutoCloseable {
                 change.kind() != Change.Kind.DELETED && change.object().isReady();
         String node = change.object().node();
         String before = isReady ? speaking.put(change.key(), node) : speaking.remove(change.key());
-        if (isReady != (before != null) || isReady && !node.equals(before)) {
+        boolean isOlder = change.kind() != Change.Kind.DELETED
+                && SpeakerVersions.needsAnnotation(change.object().version());
+        boolean versionChanged = isOlder ? olderPods.add(change.key()) : olderPods.remove(change.key());
+        if (versionChanged || isReady != (before != null) || isReady && !node.equals(before)) {
             changed.set(true);
-            if (isReady) {
-                ready.accept(node);
-            }
+            listener.accept(node);
         }
     }
 

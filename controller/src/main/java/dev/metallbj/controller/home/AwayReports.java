@@ -7,6 +7,7 @@ import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.WatchRights;
+import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.ServicesAwayFromHome;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.LinkedHashSet;
@@ -25,6 +26,9 @@ final class AwayReports implements AutoCloseable {
     private final Consumer<String> listener;
     /** By the name of the object; only those that name any. */
     private final Map<String, String> messages = new ConcurrentHashMap<>();
+
+    /** The names of the objects whose speaker version needs the home annotation. */
+    private final Set<String> older = ConcurrentHashMap.newKeySet();
 
     /**
      * Watches nothing yet.
@@ -53,6 +57,11 @@ final class AwayReports implements AutoCloseable {
         return Set.copyOf(messages.keySet());
     }
 
+    /** Returns the names of the objects whose speaker version needs the home annotation. Any thread. */
+    Set<String> olderObjects() {
+        return Set.copyOf(older);
+    }
+
     /** The Services that this object names now, in its order. Any thread. */
     Set<ServiceKey> of(String object) {
         Set<ServiceKey> services = new LinkedHashSet<>();
@@ -69,7 +78,11 @@ final class AwayReports implements AutoCloseable {
         String object = change.object().getMetadata().getName();
         String now = change.kind() == Change.Kind.DELETED ? "" : message(change.object());
         String before = now.isEmpty() ? messages.remove(object) : messages.put(object, now);
-        if (!now.equals(before == null ? "" : before)) {
+        boolean isOlder = change.kind() != Change.Kind.DELETED
+                && SpeakerVersions.needsAnnotation(
+                        NodeReport.of(change.object().getStatus()).version());
+        boolean versionChanged = isOlder ? older.add(object) : older.remove(object);
+        if (versionChanged || !now.equals(before == null ? "" : before)) {
             listener.accept(object);
         }
     }

@@ -92,6 +92,17 @@ public final class SpeakerWatch implements AutoCloseable {
         return announcers.maySpeak(node) && !announcers.isNotReady(node);
     }
 
+    /**
+     * Returns whether any speaker reads the home node only from the annotation. A Pod shows its version before the speaker
+     * starts, and the speaker's own report covers images with other tags. Any thread.
+     */
+    public boolean hasOlderSpeakers() {
+        return announcers.hasOlderPods()
+                || reports.olderObjects().stream()
+                        .flatMap(object -> node(object).stream())
+                        .anyMatch(announcers::maySpeak);
+    }
+
     /** Returns the reader of the speakers' ServiceL2Status objects. */
     public L2StatusReader statuses() {
         return statuses;

@@ -3,63 +3,123 @@ package dev.metallbj.controller.service;
 import dev.metallbj.config.Blanks;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.controller.allocator.Allocator;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The addresses that a Service has and had, newest first: what its status says, and then its annotation {@value Service#ADDRESS_HISTORY}. The annotation is a
- * text of which anybody may have made anything: what is no address in it does not count. Pure.
+ * Reads and formats the current and previous IPs of a Service, newest first (behaviour 3.5). The status and the
+ * condition are trusted. The annotation may have been copied from another Service, so it counts only for pools that the
+ * Service could use anyway, unless it names this Service. Pure.
  */
 final class AddressHistory {
-    /** Of each family; with these the annotation has at most 167 characters. */
+    /** The number of IPs per family. They take at most 167 characters. */
     static final int KEPT = 3;
 
-    /** Entries of an annotation that are looked at. */
-    private static final int READ = 20;
+    private static final int MAX_ENTRIES_READ = 20;
 
-    /** The longest text of an address, and blanks. */
-    private static final int LONGEST = 60;
+    /** The longest IP, plus whitespace. */
+    private static final int MAX_ENTRY_LENGTH = 60;
+
+    /** Starts the last entry of an annotation that names its Service. Earlier releases skip that entry. */
+    private static final String OWNER_PREFIX = ",for=";
 
     private AddressHistory() {}
 
-    /** All that the Service is known to have or to have had. */
-    static List<IpAddress> of(ServiceView service) {
-        return of(service.ingress(), service.annotations().addressHistory());
+    /** Returns the IPs that the Service may get back. */
+    static List<IpAddress> of(ServiceView service, Allocator allocator) {
+        return merge(service, address -> isAvailableAnyway(service, address, allocator));
     }
 
-    /**
-     * What the annotation is to say when the status is to say {@code now}; empty when there has never been an address.
-     *
-     * @param ingress what the status says so far
-     * @param annotation what the annotation says so far; may be empty
-     */
-    static String after(List<String> now, List<String> ingress, String annotation) {
+    /** Returns the history to store when the status lists the IPs {@code now}; empty if there never was an IP. */
+    static String after(List<String> now, ServiceView service, Allocator allocator) {
+        // An annotation that starts with the IPs in the status was written by an earlier release for this Service. Its
+        // IPs from pools that do not exist at the moment are kept, because those pools can return.
+        boolean isMigrated = startsWith(service.state().historyAnnotation().orElse(""), service.ingress());
         Set<IpAddress> all = new LinkedHashSet<>(addresses(now));
-        all.addAll(of(ingress, annotation));
+        all.addAll(merge(
+                service,
+                address -> isAvailableAnyway(service, address, allocator)
+                        || isMigrated && allocator.poolOf(List.of(address)).isEmpty()));
         return newest(all).stream().map(IpAddress::toString).collect(Collectors.joining(","));
     }
 
-    private static List<IpAddress> of(List<String> ingress, String annotation) {
-        if (annotation.isEmpty()) {
-            return addresses(ingress);
+    /** Returns whether these IPs, of which there must be at least one, are the newest entries of the history. */
+    static boolean startsWith(String history, List<String> ips) {
+        return !ips.isEmpty() && (history + ",").startsWith(String.join(",", ips) + ",");
+    }
+
+    /** Returns the annotation without the entry that names a Service. */
+    static String withoutOwner(String annotation) {
+        int owner = annotation.indexOf(OWNER_PREFIX);
+        return owner < 0 ? annotation : annotation.substring(0, owner);
+    }
+
+    /**
+     * Returns the annotation for this history. It names the Service if a restore from the annotation alone would
+     * otherwise not give the IPs back, for example after {@code autoAssign} was turned off for their pool.
+     */
+    static String annotation(String history, ServiceView service, Allocator allocator) {
+        boolean needsOwner = allocator
+                .assignment(service.key())
+                .map(assignment -> !assignment.addresses().stream()
+                        .allMatch(address -> isAvailableAnyway(service, address, allocator)))
+                .orElseGet(() -> namesOwner(service));
+        return needsOwner ? history + OWNER_PREFIX + service.key() : history;
+    }
+
+    private static boolean namesOwner(ServiceView service) {
+        return service.state()
+                .historyAnnotation()
+                .filter(text -> text.endsWith(OWNER_PREFIX + service.key()))
+                .isPresent();
+    }
+
+    private static boolean isAvailableAnyway(ServiceView service, IpAddress address, Allocator allocator) {
+        Optional<String> pool = allocator.poolOf(List.of(address));
+        return pool.isPresent()
+                && (allocator.assignsAutomatically(pool.get(), service.applicant())
+                        || pool.get().equals(service.annotations().addressPool())
+                        || pool.equals(service.annotations().formerlyFrom())
+                        || RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)
+                                && requested.contains(address));
+    }
+
+    private static List<IpAddress> merge(ServiceView service, Predicate<IpAddress> acceptsFromAnnotation) {
+        StoredState state = service.state();
+        List<IpAddress> stored = parse(state.history().orElse(""));
+        List<IpAddress> annotated = parse(state.historyAnnotation().orElse(""));
+        if (!namesOwner(service)) {
+            annotated.removeIf(acceptsFromAnnotation.negate());
         }
-        Set<IpAddress> all = new LinkedHashSet<>(addresses(ingress));
+        Set<IpAddress> all = new LinkedHashSet<>(addresses(service.ingress()));
+        if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
+            all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.
+        }
+        all.addAll(stored);
+        all.addAll(annotated);
+        return newest(all);
+    }
+
+    /** Skips entries that are not IPs. */
+    private static List<IpAddress> parse(String history) {
+        List<IpAddress> addresses = new ArrayList<>();
         int start = 0;
-        for (int entry = 0; entry < READ && start <= annotation.length(); entry++) {
-            int comma = annotation.indexOf(',', start);
-            int end = comma < 0 ? annotation.length() : comma;
-            if (end - start <= LONGEST) {
-                IpAddress.tryParse(Blanks.trim(annotation.substring(start, end)))
-                        .ifPresent(all::add);
+        for (int entry = 0; entry < MAX_ENTRIES_READ && start < history.length(); entry++) {
+            int comma = history.indexOf(',', start);
+            int end = comma < 0 ? history.length() : comma;
+            if (end - start <= MAX_ENTRY_LENGTH) {
+                IpAddress.tryParse(Blanks.trim(history.substring(start, end))).ifPresent(addresses::add);
             }
             start = end + 1;
         }
-        return newest(all);
+        return addresses;
     }
 
     private static List<IpAddress> addresses(List<String> texts) {

@@ -9,17 +9,24 @@ import dev.metallbj.runtime.kubernetes.ServiceStatusPatch;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
+import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes with one request: addresses, annotation and condition together, refused by the API server when the Service has changed since. When it has, one
  * more request reads it, so that the next attempt does not have to wait for the watch. Nothing is sent without the licence of its term.
  */
 final class ApiStatusWriter implements StatusWriter {
+
+    /** How {@link Causes#line} starts for a missing permission. */
+    private static final String RBAC_ADVICE = "RBAC:";
 
     private final Term term;
     private final Clock clock = Clock.systemUTC();
@@ -29,8 +36,35 @@ final class ApiStatusWriter implements StatusWriter {
         this.term = term;
     }
 
+    /**
+     * If admission rejects the write, tries it without changing the optional annotations, and then with them removed: a
+     * policy that forbids them rejects every write to a Service that still has them.
+     */
     @Override
     public Outcome write(StatusChange change) {
+        Outcome outcome = send(change);
+        if (!(outcome instanceof Outcome.Refused(String cause)) || cause.startsWith(RBAC_ADVICE)) {
+            return outcome;
+        }
+        StoredState state = change.state();
+        List<StoredState> fallbacks = Stream.of(
+                        state, state.withAnnotationsOf(change.stateBefore()), state.withoutAnnotations())
+                .distinct()
+                .skip(1)
+                .toList();
+        for (StoredState fallback : fallbacks) {
+            outcome = send(change.withState(fallback));
+            if (outcome instanceof Outcome.Written written) {
+                return new Outcome.Written(written.service(), Optional.of(cause));
+            }
+            if (!(outcome instanceof Outcome.Refused)) {
+                break;
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome send(StatusChange change) {
         try {
             Optional<Service> written = term.write(patch(change)::write);
             written.ifPresent(after -> term.wroteService(after.resourceVersion()));
@@ -65,20 +99,45 @@ final class ApiStatusWriter implements StatusWriter {
                 change.resourceVersion(),
                 moves ? Optional.of(write.ingress()) : Optional.empty(),
                 annotations(change),
-                change.isAboutHome() ? Optional.empty() : condition(change));
+                conditions(change));
     }
 
     private static Map<String, Optional<String>> annotations(StatusChange change) {
         Map<String, Optional<String>> annotations = new HashMap<>();
         if (change.movesAddresses()) {
             annotations.put(ServiceAnnotations.ALLOCATED_FROM, change.write().pool());
-            annotations.put(
-                    Service.ADDRESS_HISTORY, Optional.of(change.history()).filter(history -> !history.isEmpty()));
         }
-        if (change.changesHome()) {
-            annotations.put(HomeNode.ANNOTATION, change.home());
+        StoredState before = change.stateBefore();
+        StoredState after = change.state();
+        if (!after.historyAnnotation().equals(before.historyAnnotation())) {
+            annotations.put(Service.ADDRESS_HISTORY, after.historyAnnotation());
+        }
+        if (!after.homeAnnotation().equals(before.homeAnnotation())) {
+            annotations.put(HomeNode.ANNOTATION, after.homeAnnotation());
         }
         return annotations;
+    }
+
+    private List<ConditionEdit> conditions(StatusChange change) {
+        List<ConditionEdit> edits = new ArrayList<>(3);
+        if (change.movesAddresses() || !change.write().condition().equals(change.conditionBefore())) {
+            condition(change).ifPresent(edits::add);
+        }
+        StoredState before = change.stateBefore();
+        StoredState after = change.state();
+        if (!after.home().equals(before.home())) {
+            edits.add(edit(ServiceStatus.HOME, "Selected", after.home()));
+        }
+        if (!after.history().equals(before.history())) {
+            edits.add(edit(ServiceStatus.ADDRESS_HISTORY, "Recorded", after.history()));
+        }
+        return edits;
+    }
+
+    private ConditionEdit edit(String type, String reason, Optional<String> message) {
+        return message.isPresent()
+                ? new ConditionEdit.Put(type, "True", reason, message.get(), Optional.of(clock.instant()), 0)
+                : new ConditionEdit.Remove(type);
     }
 
     private Optional<ConditionEdit> condition(StatusChange change) {
@@ -98,6 +157,10 @@ final class ApiStatusWriter implements StatusWriter {
     /** Forbidden is about this request, too: an admission policy may refuse a single Service. */
     private static Outcome classify(KubernetesClientException failed) {
         String cause = Causes.line(failed);
-        return Failure.of(failed) == Failure.SERVER ? new Outcome.Unreachable(cause) : new Outcome.Refused(cause);
+        if (Failure.of(failed) == Failure.SERVER) {
+            return new Outcome.Unreachable(cause);
+        }
+        Optional<String> message = Optional.ofNullable(failed.getStatus()).map(Status::getMessage);
+        return new Outcome.Refused(cause.startsWith(RBAC_ADVICE) ? cause : message.orElse(cause));
     }
 }

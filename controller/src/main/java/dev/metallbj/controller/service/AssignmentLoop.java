@@ -7,6 +7,7 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.home.choice.RepeatedRequests;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 
 /**
  * Decides about Services in one term of leadership, and has the decisions carried out. Owner of the term's allocator; all methods are called on the
@@ -38,6 +40,8 @@ final class AssignmentLoop implements StatusWrites.Owner {
     private final StatusWrites writes;
     private final PlannedWrites planned;
     private final ServiceHomes homes;
+    private final StoredStatePlanner states;
+    private final Set<ServiceKey> annotationRetries = new HashSet<>();
     private final StaleConditions stale = new StaleConditions();
     private final Contests contests = new Contests();
     private final AssignmentReport report;
@@ -66,6 +70,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
      * Without a configuration yet.
      *
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
+     * @param annotationCopies whether to copy the home node and the address history into annotations
      * @param surroundings what homes are chosen by
      * @param requests runs what blocks
      * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
@@ -74,6 +79,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
     AssignmentLoop(
             String lbClass,
             Duration gracePeriod,
+            boolean annotationCopies,
             KnownServices.Cache cache,
             ServiceHomes.Surroundings surroundings,
             ReconcilerThread thread,
@@ -85,6 +91,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         this.allocator = new Allocator();
         this.planner = new ServicePlanner(allocator, lbClass, gracePeriod);
         this.homes = new ServiceHomes(allocator, surroundings);
+        this.states = new StoredStatePlanner(allocator, annotationCopies);
         this.services = new KnownServices(cache);
         this.thread = thread;
         this.writes = new StatusWrites(thread, requests, writer, this, random);
@@ -123,6 +130,16 @@ final class AssignmentLoop implements StatusWrites.Owner {
     /** Says which addresses nodes have, each with the name of one; nobody loses any by that. */
     void setNodes(Map<IpAddress, String> nodes) {
         allocator.setNodes(nodes);
+    }
+
+    /** Records whether any speaker reads the home node only from the annotation. */
+    void setOlderSpeakers(boolean present) {
+        if (states.setOlderSpeakers(present) && phase == Phase.RUNNING) {
+            ours().stream()
+                    .filter(service -> service.state().home().isPresent())
+                    .forEach(service -> agenda.add(service.key()));
+            workOff();
+        }
     }
 
     /** Whether Services wait because there is no pool at all. */
@@ -216,9 +233,15 @@ final class AssignmentLoop implements StatusWrites.Owner {
     public void written(StatusChange change, StatusWriter.Outcome.Written answer) {
         services.learned(answer.service());
         report.written(change);
-        if (!change.isAboutHome() && contests.written(change, System.nanoTime())) {
+        answer.annotationsRejected().ifPresent(cause -> report.annotationsRejected(change, cause));
+        if (!change.changesOnlyState() && contests.written(change, System.nanoTime())) {
             report.contested(change);
         }
+    }
+
+    @Override
+    public void rejected(StatusChange change, String cause) {
+        report.rejected(change, cause);
     }
 
     @Override
@@ -303,13 +326,32 @@ final class AssignmentLoop implements StatusWrites.Owner {
             release(key);
         } else if (!leftAlone(key)) {
             Plan plan = plan(view);
-            HomePlan home = homes.plan(view, latest.get().revision(), plan, System.nanoTime());
+            HomePlan home = homes.plan(view, plan, System.nanoTime());
+            StoredStatePlanner.Decision stored = states.plan(view, plan, home, System.nanoTime());
+            if (stored.retry()) {
+                retryAnnotations(key);
+            }
             agenda.addAll(home.followers());
             stale.remove(key);
-            report.annotations(latest.get(), view, home.complaint(), phase == Phase.FIRST_PASS);
-            if (!planned.carryOut(latest.get(), view, plan, home.annotation(), now, phase == Phase.FIRST_PASS)) {
+            report.annotations(
+                    latest.get(),
+                    view,
+                    Stream.concat(home.input().warning().stream(), stored.notice().stream())
+                            .toList(),
+                    phase == Phase.FIRST_PASS);
+            if (!planned.carryOut(latest.get(), view, plan, stored.state(), now, phase == Phase.FIRST_PASS)) {
                 stale.add(view);
             }
+        }
+    }
+
+    /** Older speakers forget a home node two minutes after its annotation is removed, so it must be written again. */
+    private void retryAnnotations(ServiceKey key) {
+        if (annotationRetries.add(key)) {
+            thread.after(RepeatedRequests.WINDOW, () -> {
+                annotationRetries.remove(key);
+                changed(key);
+            });
         }
     }
 

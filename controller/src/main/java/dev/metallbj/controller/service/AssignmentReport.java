@@ -1,15 +1,18 @@
 package dev.metallbj.controller.service;
 
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
 import dev.metallbj.runtime.kubernetes.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,7 @@ final class AssignmentReport {
     private final Map<ServiceKey, List<ServiceEvent>> told = new HashMap<>();
     // About annotations, for the few Services that have any without effect.
     private final Map<ServiceKey, List<ServiceEvent>> complaints = new HashMap<>();
+    private final Map<ServiceKey, String> rejectedWrites = new ConcurrentHashMap<>();
     private OptionalLong lastContest = OptionalLong.empty();
 
     AssignmentReport(Events recorder) {
@@ -41,14 +45,10 @@ final class AssignmentReport {
 
     /** A change is in the status now. */
     void written(StatusChange change) {
+        rejectedWrites.remove(change.service());
         String service = change.service().toString();
-        if (change.isAboutHome()) {
-            LOG.atInfo()
-                    .addKeyValue("event", "homeChanged")
-                    .addKeyValue("service", service)
-                    .addKeyValue("from", change.homeBefore().orElse(""))
-                    .addKeyValue("to", change.home().orElse(""))
-                    .log("the home node of a Service changed");
+        if (change.changesOnlyState()) {
+            logHomeChange(change);
             return;
         }
         if (!change.write().ingress().isEmpty() && !change.write().ingress().equals(change.before())) {
@@ -70,6 +70,48 @@ final class AssignmentReport {
         for (ServiceEvent event : change.events()) {
             tell(change.service(), change.uid(), change.resourceVersion(), event);
         }
+    }
+
+    private static void logHomeChange(StatusChange change) {
+        Optional<String> before = change.stateBefore().home().or(change.stateBefore()::homeAnnotation);
+        if (!change.state().home().equals(before)
+                && !change.state().home().equals(change.stateBefore().home())) {
+            LOG.atInfo()
+                    .addKeyValue("event", "homeChanged")
+                    .addKeyValue("service", change.service().toString())
+                    .addKeyValue("from", before.orElse(""))
+                    .addKeyValue("to", change.state().home().orElse(""))
+                    .log("the home node of a Service changed");
+        }
+    }
+
+    /** Reports a write that the API server rejected. */
+    void rejected(StatusChange change, String cause) {
+        rejectedWrites.put(change.service(), cause);
+        tell(
+                change.service(),
+                change.uid(),
+                change.resourceVersion(),
+                ServiceEvent.warning(
+                        "StatusUpdateRejected",
+                        "The API server rejected the status update of the Service " + change.service()
+                                + ", and the controller will retry. Allow the controller to update services/status in your"
+                                + " admission policies and RBAC roles. The error was: " + cause));
+    }
+
+    /** Reports a write that the API server accepted only without the optional annotations. */
+    void annotationsRejected(StatusChange change, String cause) {
+        tell(
+                change.service(),
+                change.uid(),
+                change.resourceVersion(),
+                ServiceEvent.warning(
+                        "AnnotationsRejected",
+                        "The controller updated the Service " + change.service() + " without the annotations "
+                                + HomeNode.ANNOTATION + " and " + Service.ADDRESS_HISTORY
+                                + ". Allow them in your admission"
+                                + " policy, or set the chart value controller.annotationCopies=false. The API server rejected"
+                                + " them with: " + cause));
     }
 
     /** Somebody else undoes what we write about this Service. The log has room for one line a minute: it may be all Services. */
@@ -131,14 +173,14 @@ final class AssignmentReport {
     /**
      * Names the annotations that have no effect, each once.
      *
-     * @param home what there is to say about the one that names its home
+     * @param notices the Events about the home node and address history annotations
      * @param found whether this is the first pass after a start, when a Service that somebody has served before is no news
      */
-    void annotations(Service service, ServiceView view, Optional<ServiceEvent> home, boolean found) {
+    void annotations(Service service, ServiceView view, List<ServiceEvent> notices, boolean found) {
         List<ServiceEvent> now = new ArrayList<>();
         if (view.isLoadBalancer()) {
             view.annotations().unknown().forEach(annotation -> now.add(UnknownAnnotation.event(annotation)));
-            home.ifPresent(now::add);
+            now.addAll(notices);
         }
         List<ServiceEvent> before = complaints.getOrDefault(view.key(), List.of());
         boolean isNew = !found || view.ingress().isEmpty() && view.condition().isEmpty();
@@ -150,7 +192,7 @@ final class AssignmentReport {
         if (now.isEmpty()) {
             complaints.remove(view.key());
         } else {
-            complaints.put(view.key(), now);
+            complaints.put(view.key(), List.copyOf(now));
         }
     }
 
@@ -158,6 +200,17 @@ final class AssignmentReport {
     void forget(ServiceKey service) {
         told.remove(service);
         complaints.remove(service);
+        rejectedWrites.remove(service);
+    }
+
+    /** The Service needs no write any more, so an earlier rejection no longer matters. */
+    void upToDate(ServiceKey service) {
+        rejectedWrites.remove(service);
+    }
+
+    /** Returns a live view of the API server's message for each Service whose write is being rejected. Any thread. */
+    Map<ServiceKey, String> rejectedWrites() {
+        return Collections.unmodifiableMap(rejectedWrites);
     }
 
     private void tell(ServiceKey service, String uid, String resourceVersion, ServiceEvent event) {

@@ -1,21 +1,15 @@
 package dev.metallbj.controller.service;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What to do about the home of a Service's addresses, beside its {@link Plan}.
+ * The decision about the home node of one Service.
  *
- * @param annotation what {@value HomeNode#ANNOTATION} is to say; empty = it is not to be there
- * @param complaint about what a user has written there
- * @param followers Services that share an address whose home is another one now, and are to be looked at
+ * @param home the message that the {@code metallb.io/Home} condition should have; empty to remove the condition
+ * @param input what the Service had before
+ * @param leavesAnnotation whether the annotation must stay as it is, because it is input that has not been used
+ * @param followers the Services that share an IP whose home node changed, and must be planned again
  */
-record HomePlan(Optional<String> annotation, Optional<ServiceEvent> complaint, List<ServiceKey> followers) {
-
-    /** Nobody else is concerned. */
-    static HomePlan of(Optional<String> annotation, Optional<ServiceEvent> complaint) {
-        return new HomePlan(annotation, complaint, List.of());
-    }
-}
+record HomePlan(Optional<String> home, HomeInput input, boolean leavesAnnotation, List<ServiceKey> followers) {}

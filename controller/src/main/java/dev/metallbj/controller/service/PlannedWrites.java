@@ -37,23 +37,23 @@ final class PlannedWrites {
     /**
      * Has written what the plan asks for, and says what it says.
      *
-     * @param home what the annotation of the Service's home is to say; empty = it is not to be there
+     * @param state the home node and address history that the Service should have
      * @param now whether to write even what can wait
      * @param found whether this is the first look at the Service after a start
      * @return false when there is something to write that can wait; then nothing was done
      */
-    boolean carryOut(Service service, ServiceView view, Plan plan, Optional<String> home, boolean now, boolean found) {
+    boolean carryOut(Service service, ServiceView view, Plan plan, StoredState state, boolean now, boolean found) {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
         Optional<StatusChange> before =
                 Optional.ofNullable(reserved.remove(plan.service())).or(() -> earlier);
-        boolean changesHome = !home.equals(view.annotations().home());
+        boolean changesState = !state.equals(view.state());
         if (plan.write().isPresent()) {
-            if (!now && !changesHome && earlier.isEmpty() && plan.write().get().canWait(view)) {
+            if (!now && !changesState && earlier.isEmpty() && plan.write().get().canWait(view)) {
                 return false;
             }
             StatusChange change = StatusChange.of(
                             plan.service(), service, plan.write().get(), plan.events())
-                    .withHome(home);
+                    .withState(state);
             writes.submit(before.map(change::after).orElse(change));
             return true;
         }
@@ -64,8 +64,10 @@ final class PlannedWrites {
         } else {
             report.unchanged(service, plan.events());
         }
-        if (changesHome) {
-            writes.submit(StatusChange.ofHome(plan.service(), service, home));
+        if (changesState) {
+            writes.submit(StatusChange.ofState(plan.service(), service, state));
+        } else {
+            report.upToDate(plan.service());
         }
         return true;
     }

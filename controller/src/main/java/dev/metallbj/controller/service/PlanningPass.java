@@ -164,7 +164,7 @@ final class PlanningPass {
     /** What it has, and then what it had, newest first, but for what is a node's now. */
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
-        for (IpAddress address : AddressHistory.of(service)) {
+        for (IpAddress address : AddressHistory.of(service, allocator)) {
             if (allocator.nodeOf(address).isEmpty()) {
                 history.add(address);
             }

@@ -17,8 +17,6 @@ import java.util.Optional;
  * @param allowSharedIp {@code allow-shared-ip}, as written: as in MetalLB a blank makes another key of it; empty text = not set
  * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, what we wrote last
  * @param formerlyFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a soft request on a Service without an address
- * @param addressHistory {@value Service#ADDRESS_HISTORY}, as written; empty text = not set, or the status says the same
- * @param home {@value HomeNode#ANNOTATION}, as written; empty text = a request for another one
  * @param deprecated the known keys with the old prefix, in the order of their names
  * @param overruled those of them that have another value than the same key with the new prefix, and so no effect
  * @param unknown the keys with one of the prefixes that mean nothing, in the order of their names
@@ -29,8 +27,6 @@ public record ServiceAnnotations(
         String allowSharedIp,
         Optional<String> allocatedFrom,
         Optional<String> formerlyFrom,
-        String addressHistory,
-        Optional<String> home,
         List<String> deprecated,
         List<String> overruled,
         List<String> unknown) {
@@ -66,11 +62,6 @@ public record ServiceAnnotations(
 
     /** Picks ours out of all annotations of a Service. */
     public static ServiceAnnotations of(Map<String, String> annotations) {
-        return of(annotations, Optional.ofNullable(annotations.get(HomeNode.ANNOTATION)));
-    }
-
-    /** @param home the annotation of that name, which need not be among the others */
-    static ServiceAnnotations of(Map<String, String> annotations, Optional<String> home) {
         List<String> deprecated = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         for (Map.Entry<String, String> annotation :
@@ -93,8 +84,6 @@ public record ServiceAnnotations(
                 read(annotations, SHARING),
                 Optional.ofNullable(annotations.get(ALLOCATED_FROM)),
                 Optional.ofNullable(annotations.get(FORMERLY_FROM)).map(ServiceAnnotations::name),
-                annotations.getOrDefault(Service.ADDRESS_HISTORY, ""),
-                home,
                 deprecated,
                 deprecated.isEmpty() ? List.of() : overruled(annotations),
                 unknown);

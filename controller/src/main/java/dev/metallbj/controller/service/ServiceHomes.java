@@ -66,10 +66,7 @@ final class ServiceHomes {
         record Written(HomeNode home, List<IpAddress> addresses) {}
         List<Written> all = new ArrayList<>();
         for (ServiceView service : services) {
-            Optional<HomeNode> home = service.annotations()
-                    .home()
-                    .flatMap(text ->
-                            HomeNode.parse(text, 0).filter(read -> read.text().equals(text)));
+            Optional<HomeNode> home = HomeInput.lastWritten(service.state(), service.revision());
             Optional<Assignment> has = home.flatMap(_ -> allocator.assignment(service.key()));
             if (has.isPresent() && table.of(has.get().addresses()).isEmpty()) {
                 all.add(new Written(home.get(), has.get().addresses()));
@@ -87,9 +84,9 @@ final class ServiceHomes {
     List<ServiceKey> askedForAnother(Collection<ServiceView> services) {
         speakersHeard = true;
         return services.stream()
-                .filter(service -> service.annotations()
-                        .home()
-                        .filter(HomeAnnotation::asksForAnother)
+                .filter(service -> service.state()
+                        .homeAnnotation()
+                        .filter(HomeInput::asksForAnother)
                         .isPresent())
                 .map(ServiceView::key)
                 .toList();
@@ -117,40 +114,59 @@ final class ServiceHomes {
     }
 
     /**
-     * What is to become of the home when this plan is carried out. It counts as decided, whether it is written yet or not.
+     * Decides the home node for this plan. The decision counts at once, before it is written.
      *
-     * @param revision of the Service; 0 if that is no number
      * @param now monotonic nanoseconds
      */
-    HomePlan plan(ServiceView service, long revision, Plan plan, long now) {
+    HomePlan plan(ServiceView service, Plan plan, long now) {
         Optional<String> announcer = Optional.ofNullable(announcedBy.remove(service.key()));
         List<IpAddress> addresses = plan.after().map(Assignment::addresses).orElse(List.of());
-        HomeAnnotation annotation =
-                HomeAnnotation.of(service.key(), service.annotations().home(), revision, this::mayExist);
+        Optional<String> stored = service.state().home();
+        HomeInput input = HomeInput.of(service.key(), service.state(), service.revision(), this::mayExist);
         if (addresses.isEmpty()) {
             boolean loses = plan.write()
                     .filter(write -> !write.leavesAddresses(service))
                     .isPresent();
-            return loses ? HomePlan.of(Optional.empty(), annotation.complaint()) : annotation.asItIs();
+            // An earlier release leaves the condition behind when it removes the IPs.
+            return loses || service.ingress().isEmpty() && stored.isPresent()
+                    ? new HomePlan(Optional.empty(), input, false, List.of())
+                    : new HomePlan(stored, input, true, List.of());
         }
-        Facts facts = new Facts(
-                !keepsOne(service, addresses),
-                annotation.home().map(HomeNode::name),
-                annotation.request(),
-                table.of(addresses),
-                announcer);
+        boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
+        Optional<String> written = input.home().map(HomeNode::name);
+        Facts facts =
+                new Facts(!keepsOne(service, addresses), written, input.request(), table.of(addresses), announcer);
+        if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
+            return moveTo(input.home().orElseThrow(), service, addresses, facts, input, false);
+        }
         Optional<String> node = isToWait(facts)
                 ? Optional.empty()
                 : node(facts, service, plan.after().get());
-        if (node.isEmpty() || facts.isWritten(node.get()) || isRepeated(service, facts, now)) {
-            facts.written().ifPresent(home -> table.put(addresses, home));
-            return annotation.asItIs();
+        boolean ignoresEdit = isEdited && (node.isEmpty() || isRepeated(service, facts, now));
+        // An edit gets a new revision even if the node stays, because the speakers have counted the edit as one.
+        boolean stays = node.isEmpty()
+                || ignoresEdit && facts.request() != Request.NOTHING
+                || facts.isWritten(node.get()) && (!isEdited || ignoresEdit);
+        if (stays) {
+            written.ifPresent(home -> table.put(addresses, home));
+            boolean migrates = input.annotation() == HomeInput.Annotation.CURRENT
+                    || input.annotation() == HomeInput.Annotation.NEWER;
+            return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, List.of());
         }
-        HomeNode home = new HomeNode(
-                node.get(), Math.max(revision, surroundings.revision().getAsLong()));
+        long revision = Math.max(service.revision(), surroundings.revision().getAsLong());
+        return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input, ignoresEdit);
+    }
+
+    private HomePlan moveTo(
+            HomeNode home,
+            ServiceView service,
+            List<IpAddress> addresses,
+            Facts facts,
+            HomeInput input,
+            boolean leavesAnnotation) {
         table.put(addresses, home.name());
         return new HomePlan(
-                Optional.of(home.text()), annotation.complaint(), followers(service.key(), addresses, facts, home));
+                Optional.of(home.text()), input, leavesAnnotation, followers(service.key(), addresses, facts, home));
     }
 
     private Optional<String> node(Facts facts, ServiceView service, Assignment assignment) {
@@ -173,10 +189,9 @@ final class ServiceHomes {
     }
 
     private boolean isRepeated(ServiceView service, Facts facts, long now) {
-        return facts.request() != Request.NOTHING
-                && !facts.isNew()
+        return !facts.isNew()
                 && !requests.isToBeAnswered(
-                        service.key(), service.annotations().home().orElse(""), now);
+                        service.key(), service.state().homeAnnotation().orElse(""), now);
     }
 
     /** Who shares an address follows it. */

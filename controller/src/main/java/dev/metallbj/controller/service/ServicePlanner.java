@@ -63,7 +63,8 @@ public final class ServicePlanner {
         return service.loadBalancerClass().equals(lbClass)
                 || !service.isLoadBalancer()
                         && (service.annotations().allocatedFrom().isPresent()
-                                || service.condition().isPresent());
+                                || service.condition().isPresent()
+                                || service.state().home().isPresent());
     }
 
     /**
@@ -85,7 +86,7 @@ public final class ServicePlanner {
         for (ServiceView service : oldestFirst) {
             // Whoever has one that is in no pool now may be given time for it, and needs no other meanwhile.
             if (service.ingress().isEmpty()) {
-                reserve(service, AddressHistory.of(service));
+                reserve(service, AddressHistory.of(service, allocator));
             }
         }
     }
@@ -98,7 +99,8 @@ public final class ServicePlanner {
                     && assignment.get().addresses().size() < service.ingress().size();
         }
         return !service.ingress().isEmpty()
-                || !service.annotations().addressHistory().isEmpty();
+                || service.state().history().isPresent()
+                || service.state().historyAnnotation().isPresent();
     }
 
     /**

@@ -76,6 +76,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final String lbClass;
     private final Duration gracePeriod;
     private final Duration homeCorrectionDelay;
+    private final boolean annotationCopies;
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
@@ -90,6 +91,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final Histogram passes;
     private final TermListener listener;
     private volatile boolean deciding;
+    private volatile Map<ServiceKey, String> rejectedWrites = Map.of();
     // From here on: the reconciler's thread only.
     private Optional<InForce> inForce = Optional.empty();
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
@@ -103,6 +105,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
      * @param lbClass the value of {@code --lb-class}; empty = Services without a class
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param homeCorrectionDelay how long a new leader waits before it corrects home nodes
+     * @param annotationCopies the value of {@code --annotation-copies}
      * @param speakers by which the homes of addresses are chosen
      * @param oldConfiguration is named while there is no pool
      * @param listener is told of terms
@@ -111,6 +114,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             String lbClass,
             Duration gracePeriod,
             Duration homeCorrectionDelay,
+            boolean annotationCopies,
             ReconcilerThread thread,
             ConfigSource<Service> configuration,
             SpeakerWatch speakers,
@@ -122,6 +126,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.lbClass = lbClass;
         this.gracePeriod = gracePeriod;
         this.homeCorrectionDelay = homeCorrectionDelay;
+        this.annotationCopies = annotationCopies;
         this.listener = listener;
         this.thread = thread;
         this.configuration = configuration;
@@ -255,21 +260,25 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             thread.after(CATCH_UP_CHECK, () -> beginWhenCaughtUp(term, lastWrite, latest));
             return;
         }
+        AssignmentReport report = new AssignmentReport(events::record);
+        rejectedWrites = report.rejectedWrites();
         // A fresh one: what an earlier term knew is as old as its end.
         AssignmentLoop begun = new AssignmentLoop(
                 lbClass,
                 gracePeriod,
+                annotationCopies,
                 watched,
                 new ServiceHomes.Surroundings(
                         () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), watched::revision),
                 thread,
                 requests,
                 new ApiStatusWriter(term),
-                new AssignmentReport(events::record),
+                report,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 this::measureSoon);
         loop = Optional.of(begun);
         nodes.ifPresent(begun::setNodes);
+        begun.setOlderSpeakers(speakers.hasOlderSpeakers());
         if (gap.isOpen()) {
             begun.hold();
         }
@@ -289,6 +298,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     public void ended(Term term) {
         thread.execute(() -> loop.ifPresent(ending -> {
             deciding = false;
+            rejectedWrites = Map.of();
             ending.end();
             loop = Optional.empty();
             corrections.ifPresent(HomeCorrections::end);
@@ -307,9 +317,12 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** The speaker of this node says something else about what it announces away from home. Any thread; returns at once. */
+    /** The readiness, version or report of this node's speaker has changed. Any thread; returns at once. */
     public void speakerSays(String node) {
-        thread.execute(() -> corrections.ifPresent(current -> current.reportChanged(node)));
+        thread.execute(() -> {
+            loop.ifPresent(current -> current.setOlderSpeakers(speakers.hasOlderSpeakers()));
+            corrections.ifPresent(current -> current.reportChanged(node));
+        });
     }
 
     /** Is to be told when all Services are listed anew. */
@@ -320,6 +333,11 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /** All Services as last seen; none before the cache is there. Any thread. */
     public List<Service> services() {
         return watched.seen();
+    }
+
+    /** Returns the API server's message for each Service whose status update is being rejected. Any thread. */
+    public Map<ServiceKey, String> rejectedWrites() {
+        return rejectedWrites;
     }
 
     /** A Service as last seen. Any thread. */

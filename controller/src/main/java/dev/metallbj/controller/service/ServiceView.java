@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * @param key namespace and name
  * @param uid {@code metadata.uid}
+ * @param revision {@code metadata.resourceVersion}; 0 if that is not a number
  * @param created {@code metadata.creationTimestamp}; the older of two Services goes first
  * @param labels of the Service
  * @param annotations those of ours
@@ -30,10 +31,12 @@ import java.util.Optional;
  * @param ingress the texts in {@code status.loadBalancer.ingress[].ip}; an entry without ip (a hostname) is left out
  * @param foreignIngress whether the ingress has more than these addresses: a hostname, or another {@code ipMode}; nobody but us writes there
  * @param condition what our condition in the status says; empty = it is not there
+ * @param state the stored home node and address history
  */
 public record ServiceView(
         ServiceKey key,
         String uid,
+        long revision,
         Instant created,
         Map<String, String> labels,
         ServiceAnnotations annotations,
@@ -48,7 +51,8 @@ public record ServiceView(
         List<ServicePort> ports,
         List<String> ingress,
         boolean foreignIngress,
-        Optional<AssignedCondition> condition) {
+        Optional<AssignedCondition> condition,
+        StoredState state) {
     public ServiceView {
         labels = Map.copyOf(labels);
         clusterIps = List.copyOf(clusterIps);

@@ -30,9 +30,10 @@ public final class ServiceViews {
         return new ServiceView(
                 key(service),
                 service.uid(),
+                service.revision(),
                 service.created(),
                 service.labels(),
-                ServiceAnnotations.of(service.annotations(), service.homeAnnotation()),
+                ServiceAnnotations.of(service.annotations()),
                 spec.type(),
                 spec.loadBalancerClass(),
                 spec.loadBalancerIP(),
@@ -44,7 +45,8 @@ public final class ServiceViews {
                 PortLists.of(spec.ports()),
                 ingress(service),
                 !ingress(service).equals(entries(service)),
-                condition(service));
+                condition(service),
+                StoredState.of(service));
     }
 
     /** {@code status.loadBalancer.ingress[].ip}, in order; entries with only a hostname are left out. */

@@ -1,6 +1,5 @@
 package dev.metallbj.controller.service;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.ArrayList;
@@ -19,9 +18,8 @@ import java.util.Set;
  * @param before the addresses that the status had then
  * @param poolBefore what the annotation said then
  * @param conditionBefore what the condition said then
- * @param history what the annotation {@value Service#ADDRESS_HISTORY} is to say afterwards; empty = nothing
- * @param homeBefore what the annotation {@value HomeNode#ANNOTATION} said then
- * @param home what that is to say; empty = it is to go
+ * @param stateBefore the stored home node and address history at that time
+ * @param state what they should be afterwards
  * @param write what it is to have
  * @param events to raise when it is written
  */
@@ -33,9 +31,8 @@ record StatusChange(
         List<String> before,
         Optional<String> poolBefore,
         Optional<AssignedCondition> conditionBefore,
-        String history,
-        Optional<String> homeBefore,
-        Optional<String> home,
+        StoredState stateBefore,
+        StoredState state,
         StatusWrite write,
         List<ServiceEvent> events) {
 
@@ -44,15 +41,16 @@ record StatusChange(
         return of(ServiceViews.key(service), service, write, events);
     }
 
-    /** Of a status that is as it should be, only the home is another one. */
-    static StatusChange ofHome(ServiceKey key, Service service, Optional<String> home) {
+    /** Creates a change of the stored state that leaves the IPs and the Assigned condition as they are. */
+    static StatusChange ofState(ServiceKey key, Service service, StoredState state) {
         StatusWrite asItIs =
                 new StatusWrite(ServiceViews.entries(service), pool(service), ServiceViews.condition(service));
-        return of(key, service, asItIs, List.of()).withHome(home);
+        return of(key, service, asItIs, List.of()).withState(state);
     }
 
     /** As above, with the object that names this Service elsewhere: it stays in maps. */
     static StatusChange of(ServiceKey key, Service service, StatusWrite write, List<ServiceEvent> events) {
+        StoredState state = StoredState.of(service);
         return new StatusChange(
                 key,
                 service.uid(),
@@ -61,18 +59,14 @@ record StatusChange(
                 ServiceViews.entries(service),
                 pool(service),
                 ServiceViews.condition(service),
-                AddressHistory.after(
-                        write.ingress(),
-                        ServiceViews.ingress(service),
-                        service.annotations().getOrDefault(Service.ADDRESS_HISTORY, "")),
-                service.homeAnnotation(),
-                service.homeAnnotation(),
+                state,
+                state,
                 write,
                 events);
     }
 
-    /** The same with this home. */
-    StatusChange withHome(Optional<String> wanted) {
+    /** Returns the same change with this stored state. */
+    StatusChange withState(StoredState wanted) {
         return with(wanted, events);
     }
 
@@ -83,10 +77,10 @@ record StatusChange(
         }
         Set<ServiceEvent> all = new LinkedHashSet<>(earlier.events);
         all.addAll(events);
-        return with(home, new ArrayList<>(all));
+        return with(state, new ArrayList<>(all));
     }
 
-    private StatusChange with(Optional<String> wantedHome, List<ServiceEvent> wantedEvents) {
+    private StatusChange with(StoredState wantedState, List<ServiceEvent> wantedEvents) {
         return new StatusChange(
                 service,
                 uid,
@@ -95,9 +89,8 @@ record StatusChange(
                 before,
                 poolBefore,
                 conditionBefore,
-                history,
-                homeBefore,
-                wantedHome,
+                stateBefore,
+                wantedState,
                 write,
                 wantedEvents);
     }
@@ -108,16 +101,14 @@ record StatusChange(
                 && ServiceViews.entries(latest).equals(write.ingress())
                 && pool(latest).equals(write.pool())
                 && isSaidIn(ServiceViews.condition(latest))
-                && (!isAboutHome() || latest.homeAnnotation().equals(home));
+                && (!changesOnlyState() || StoredState.of(latest).equals(state));
     }
 
-    /** Whether the home changes and nothing else. */
-    boolean isAboutHome() {
-        return changesHome() && !movesAddresses() && write.condition().equals(conditionBefore);
-    }
-
-    boolean changesHome() {
-        return !home.equals(homeBefore);
+    /** Returns whether the stored state changes and nothing else. */
+    boolean changesOnlyState() {
+        return !state.equals(stateBefore)
+                && !movesAddresses()
+                && write.condition().equals(conditionBefore);
     }
 
     /** Whether addresses or annotation change; otherwise only the condition does. */

@@ -12,8 +12,17 @@ interface StatusWriter {
     /** What came of one attempt. */
     sealed interface Outcome {
 
-        /** Done; the Service after the write. */
-        record Written(Service service) implements Outcome {}
+        /**
+         * The write succeeded.
+         *
+         * @param service the Service after the write
+         * @param annotationsRejected the API server's message, if it accepted the write only without the optional annotations
+         */
+        record Written(Service service, Optional<String> annotationsRejected) implements Outcome {
+            public Written(Service service) {
+                this(service, Optional.empty());
+            }
+        }
 
         /** The Service has changed since it was planned: as it is now, or empty when it is gone. */
         record Outdated(Optional<Service> latest) implements Outcome {}

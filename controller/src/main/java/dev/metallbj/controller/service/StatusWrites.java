@@ -33,6 +33,9 @@ final class StatusWrites {
 
     private static final int CONFLICTS_AT_ONCE = 3;
 
+    /** At the longest backoff this is at most 30 minutes, so a new Event is emitted before the last one expires. */
+    private static final int REJECTIONS_PER_EVENT = 60;
+
     private static final Logger LOG = LoggerFactory.getLogger(StatusWrites.class);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
@@ -44,6 +47,9 @@ final class StatusWrites {
     interface Owner {
         /** The change is done. */
         void written(StatusChange change, StatusWriter.Outcome.Written answer);
+
+        /** The API server rejected the change. Called for the first rejection, and now and then while they continue. */
+        void rejected(StatusChange change, String cause);
 
         /** The Service is not what the change was decided on; this is what it is now. */
         void outdated(Service latest);
@@ -67,6 +73,7 @@ final class StatusWrites {
     // Changes that failed: perhaps done, perhaps not.
     private final Map<ServiceKey, StatusChange> failed = new HashMap<>();
     private final Map<ServiceKey, Integer> failures = new HashMap<>();
+    private final Map<ServiceKey, Integer> rejections = new HashMap<>();
     private int unreachable;
     private boolean paused;
     private boolean closed;
@@ -104,7 +111,7 @@ final class StatusWrites {
 
     /** Queues the change; no other one of this Service may be queued or under way. */
     void submit(StatusChange change) {
-        (change.isAboutHome() ? homes : queued).put(change.service(), change);
+        (change.changesOnlyState() ? homes : queued).put(change.service(), change);
         send();
     }
 
@@ -114,6 +121,7 @@ final class StatusWrites {
         homes.remove(service);
         failed.remove(service);
         failures.remove(service);
+        rejections.remove(service);
         again.remove(service);
         if (inFlight.containsKey(service)) {
             forgotten.add(service);
@@ -177,6 +185,7 @@ final class StatusWrites {
             case StatusWriter.Outcome.Written written -> {
                 unreachable = 0;
                 failures.remove(change.service());
+                rejections.remove(change.service());
                 owner.written(change, written);
             }
             case StatusWriter.Outcome.Outdated outdated -> outdated(change, outdated.latest());
@@ -215,6 +224,9 @@ final class StatusWrites {
                 .addKeyValue("retryInMs", delay.toMillis())
                 .addKeyValue("cause", cause)
                 .log("the API server rejected the status update of a Service");
+        if (rejections.merge(service, 1, Integer::sum) % REJECTIONS_PER_EVENT == 1) {
+            owner.rejected(change, cause);
+        }
         retryAfter(delay, service);
     }
 

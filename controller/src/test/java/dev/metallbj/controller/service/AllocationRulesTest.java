@@ -280,7 +280,7 @@ class AllocationRulesTest {
         pools();
         assertEquals(List.of(), plan(web));
         assertEquals(Optional.empty(), web.view().annotations().allocatedFrom());
-        assertEquals("192.0.2.0", web.view().annotations().addressHistory());
+        assertEquals("192.0.2.0", web.history());
         assertEquals("NoPools", web.condition().orElseThrow().reason());
     }
 

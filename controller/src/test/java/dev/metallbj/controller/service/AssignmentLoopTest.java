@@ -42,6 +42,7 @@ class AssignmentLoopTest {
         return new AssignmentLoop(
                 "",
                 ServicePlanner.PATIENCE,
+                true,
                 services,
                 new ServiceHomes.Surroundings(Optional::empty, services::revision),
                 thread,
@@ -238,7 +239,7 @@ class AssignmentLoopTest {
         configure(onlyOnRequest("green", "192.0.2.1/32"));
         settle(SOME);
 
-        assertEquals(SOME, services.takeWrites().size());
+        assertEquals(SOME + 1, services.takeWrites().size(), "and the holder's history annotation now names it");
         assertEquals("NotAllowed", services.condition(waiting.getLast()).reason());
     }
 
@@ -305,8 +306,9 @@ class AssignmentLoopTest {
 
         // One more on a Service with an address, where nothing is written.
         events.clear();
-        services.annotate(
-                old, Map.of("metallb.universe.tf/ip-pool", "green", ServiceAnnotations.ALLOCATED_FROM, "green"));
+        Map<String, String> annotations = services.annotations(old);
+        annotations.put("metallb.universe.tf/ip-pool", "green");
+        services.annotate(old, annotations);
         on(() -> loop.changed(old));
         on(() -> loop.changed(old));
         configure(pool("green", "192.0.2.0/28"));

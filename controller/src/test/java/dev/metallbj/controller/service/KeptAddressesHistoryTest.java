@@ -119,7 +119,7 @@ class KeptAddressesHistoryTest {
             Map<String, String> annotations = new HashMap<>();
             ServiceAnnotations written = service.view().annotations();
             written.allocatedFrom().ifPresent(pool -> annotations.put(ServiceAnnotations.ALLOCATED_FROM, pool));
-            annotations.put(Service.ADDRESS_HISTORY, written.addressHistory());
+            annotations.put(Service.ADDRESS_HISTORY, service.history());
             if (random.nextInt(3) == 0) {
                 annotations.put("metallb.io/allow-shared-ip", "k" + random.nextInt(2));
             }

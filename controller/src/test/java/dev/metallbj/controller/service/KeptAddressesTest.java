@@ -244,8 +244,7 @@ class KeptAddressesTest {
     @Test
     void aBackupWithoutStatusBringsTheAddressBack() {
         serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
-        Map<String, String> stored =
-                Map.of(Service.ADDRESS_HISTORY, web.view().annotations().addressHistory());
+        Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, web.history());
         assertEquals(Map.of(Service.ADDRESS_HISTORY, "192.0.2.11,2001:db8::a1"), stored);
         PlannedCluster fresh = new PlannedCluster();
         Views.Svc restored = svc("web").created(9).requireDual().annotated(stored);
@@ -265,7 +264,7 @@ class KeptAddressesTest {
                 "198.51.100.1,".repeat(20_000))) {
             Views.Svc odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
             assertEquals(List.of("192.0.2.10"), cluster.apply(odd));
-            assertTrue(odd.view().annotations().addressHistory().length() < 100);
+            assertTrue(odd.history().length() < 100);
             cluster.delete(odd);
         }
         Views.Svc blanks = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
@@ -278,13 +277,11 @@ class KeptAddressesTest {
         for (int i = 2; i < 7; i++) {
             web.annotated(Map.of(
                     Service.ADDRESS_HISTORY,
-                    web.view().annotations().addressHistory(),
+                    web.history(),
                     "metallb.io/loadBalancerIPs",
                     "192.0.2.1" + i + ",2001:db8::a" + i));
             cluster.apply(web);
         }
-        assertEquals(
-                "192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4",
-                web.view().annotations().addressHistory());
+        assertEquals("192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4", web.history());
     }
 }

@@ -114,7 +114,7 @@ final class PlannedCluster {
         if (plan.write().isPresent()) {
             writes++;
             events.addAll(plan.events());
-            service.carryOut(plan);
+            service.carryOut(plan, allocator);
             next.add(view.key());
         }
         return next;

@@ -260,7 +260,7 @@ final class PlayedCluster {
     private void carryOut(Plan plan, ServiceView view, Stored stored) {
         plan.write().ifPresent(write -> {
             if (!write.leavesAddresses(view)) {
-                Views.remember(write.ingress(), stored.ingress, stored.annotations);
+                Views.remember(write.ingress(), view, allocator, stored.annotations);
             }
             stored.ingress = write.ingress();
             had.computeIfAbsent(plan.service(), _ -> new HashSet<>()).addAll(write.ingress());
@@ -293,6 +293,7 @@ final class PlayedCluster {
         return new ServiceView(
                 key,
                 key.toString(),
+                0,
                 Instant.EPOCH,
                 new HashMap<>(VectorFile.labels(spec.path("labels"))),
                 ServiceAnnotations.of(stored.annotations),
@@ -307,7 +308,8 @@ final class PlayedCluster {
                 VectorFile.ports(spec.path("ports")),
                 stored.ingress,
                 false,
-                stored.condition);
+                stored.condition,
+                Views.annotatedState(stored.annotations));
     }
 
     /** The Service under this name. */

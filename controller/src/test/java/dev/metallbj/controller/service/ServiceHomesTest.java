@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.NodeFacts;
@@ -27,16 +28,20 @@ class ServiceHomesTest {
     private static final L2Advertisement FOR_ALL =
             new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
+    private static final Map<String, String> POOL_ONLY = Map.of(ServiceAnnotations.ALLOCATED_FROM, "green");
+
     private final StoredServices services = new StoredServices();
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
     private Optional<Announcers> announcers = nodes("a", "b", "c");
+    private boolean annotationCopies = true;
     private AssignmentLoop loop = loop();
 
     private AssignmentLoop loop() {
         return new AssignmentLoop(
                 "",
                 ServicePlanner.PATIENCE,
+                annotationCopies,
                 services,
                 new ServiceHomes.Surroundings(() -> announcers, services::revision),
                 thread,
@@ -177,12 +182,17 @@ class ServiceHomesTest {
         }
     }
 
-    /** The controller was not there when its user asked: who announces it says where it is. */
+    /** Without the condition, only the speakers know which node announces a Service. */
     @Test
     void whatWasAskedForBeforeARestartWaitsForTheSpeakers() {
         List<ServiceKey> keys = create(6);
         configure();
         keys.forEach(key -> annotate(key, "metallb.io/home", ""));
+        keys.forEach(key -> services.edit(
+                key,
+                services.annotations(key),
+                Optional.empty(),
+                services.state(key).history()));
         on(() -> loop.end());
         loop = loop();
         services.takeWrites();
@@ -254,6 +264,148 @@ class ServiceHomesTest {
         assertTrue(events.stream().noneMatch(event -> event.contains("UnknownHome")), events::toString);
     }
 
+    @Test
+    void anOwnerThatResetsTheAnnotationsIsLeftAloneAlsoAfterARestart() {
+        ServiceKey web = assigned();
+        StoredState before = services.state(web);
+        services.annotate(web, POOL_ONLY);
+        look(web);
+        restart();
+        assertEquals(Map.of(), services.takeWrites());
+        assertEquals(before.withoutAnnotations(), services.state(web));
+        assertEquals(1, events.size(), events::toString);
+        assertTrue(events.element().startsWith("s0 AnnotationCopyStopped"));
+
+        String other = otherNode(web);
+        correct(web, other);
+        annotate(web, "metallb.io/loadBalancerIPs", "192.0.2.9");
+        look(web);
+        assertEquals(Optional.of("192.0.2.9,192.0.2.0"), services.state(web).history());
+        assertEquals(services.state(web).withoutAnnotations(), services.state(web));
+
+        annotate(web, "metallb.io/home", "c");
+        look(web);
+        assertEquals("c", storedNode(web), "a request still works");
+        assertEquals("", home(web), "and is removed afterwards");
+    }
+
+    @Test
+    void aStaleExportMovesNothing() {
+        ServiceKey web = assigned();
+        Map<String, String> exported = services.annotations(web);
+        String other = otherNode(web);
+        correct(web, other);
+        services.takeWrites();
+        services.annotate(web, exported);
+        assertEquals(other, services.get(web).orElseThrow().home().orElseThrow().name());
+        look(web);
+        restart();
+        assertEquals(Map.of(), services.takeWrites());
+        assertEquals(other, storedNode(web));
+    }
+
+    @Test
+    void aRevisionFromAnotherClusterMovesNothingAndIsReplaced() {
+        ServiceKey web = assigned();
+        String before = storedNode(web);
+        annotate(web, "metallb.io/home", otherNode(web) + "@99999");
+        look(web);
+        assertEquals(before, storedNode(web));
+        assertEquals(services.state(web).home(), services.state(web).homeAnnotation());
+    }
+
+    @Test
+    void withoutCopiesOnlyOlderSpeakersGetTheHomeAnnotation() {
+        ServiceKey old = assigned();
+        annotationCopies = false;
+        restart();
+        ServiceKey web = services.create("web", 50, Map.of());
+        look(web);
+        assertEquals(Map.of(old, 1, web, 1), services.takeWrites());
+        assertEquals(POOL_ONLY, services.annotations(old));
+        assertEquals(POOL_ONLY, services.annotations(web));
+
+        on(() -> loop.setOlderSpeakers(true));
+        on(() -> {});
+        assertEquals(services.state(web).home(), Optional.of(home(web)));
+        services.takeWrites();
+        for (int i = 0; i < 20; i++) {
+            services.annotate(web, POOL_ONLY);
+            look(web);
+        }
+        assertEquals(Map.of(web, 2), services.takeWrites(), "three writes a minute, including the first");
+
+        on(() -> loop.setOlderSpeakers(false));
+        on(() -> {});
+        assertEquals(POOL_ONLY, services.annotations(old));
+        assertTrue(events.stream().noneMatch(event -> event.contains("AnnotationCopyStopped")), events::toString);
+    }
+
+    @Test
+    void theAnnotationsOfAnEarlierReleaseAreMigratedUnchanged() {
+        ServiceKey web = assigned();
+        Map<String, String> annotations = services.annotations(web);
+        annotations.put("metallb.io/address-history", "192.0.2.0,198.51.100.7");
+        services.edit(web, annotations, Optional.empty(), Optional.empty());
+        restart();
+        assertEquals(Map.of(web, 1), services.takeWrites());
+        assertEquals(annotations, services.annotations(web));
+        assertEquals(Optional.of(home(web)), services.state(web).home());
+        assertEquals(Optional.of("192.0.2.0,198.51.100.7"), services.state(web).history());
+        assertEquals(List.of(), List.copyOf(events));
+    }
+
+    @Test
+    void afterARollbackTheNewerRevisionWins() {
+        ServiceKey web = assigned();
+        String newer = otherNode(web) + "@" + services.revision();
+        annotate(web, "metallb.io/home", newer);
+        restart();
+        assertEquals(Optional.of(newer), services.state(web).home());
+        assertEquals(newer, home(web));
+    }
+
+    @Test
+    void aCopiedHistoryGrantsNothingButARestoredOneDoes() {
+        ServiceKey web = assigned();
+        Pool other = pool("other", "198.51.100.0/24");
+        configure(Views.onlyOnRequest("green", "192.0.2.0/24"), other);
+        Map<String, String> exported = services.annotations(web);
+        assertEquals("192.0.2.0,for=shop/s0", exported.get("metallb.io/address-history"));
+        services.delete(web);
+        on(() -> loop.deleted(web));
+
+        ServiceKey copy = services.create("copy", 20, exported);
+        look(copy);
+        assertEquals(List.of("198.51.100.0"), services.ips(copy));
+        assertEquals(Optional.of("198.51.100.0"), services.state(copy).history(), "the copied IP is not recorded");
+
+        look(services.create("s0", 30, exported));
+        assertEquals(List.of("192.0.2.0"), services.ips(web));
+    }
+
+    private ServiceKey assigned() {
+        ServiceKey web = create(1).getFirst();
+        configure();
+        services.takeWrites();
+        events.clear();
+        return web;
+    }
+
+    private void restart() {
+        on(() -> loop.end());
+        loop = loop();
+        configure();
+    }
+
+    private String storedNode(ServiceKey key) {
+        return services.state(key).home().orElseThrow().replaceFirst("@.*", "");
+    }
+
+    private String otherNode(ServiceKey key) {
+        return storedNode(key).equals("a") ? "b" : "a";
+    }
+
     private static Optional<Announcers> nodes(String... names) {
         Map<String, NodeFacts> nodes = new HashMap<>();
         for (String name : names) {
@@ -271,7 +423,11 @@ class ServiceHomesTest {
     }
 
     private void configure() {
-        on(() -> loop.configure(new Config(List.of(pool("green", "192.0.2.0/24")), List.of()), Map.of()));
+        configure(pool("green", "192.0.2.0/24"));
+    }
+
+    private void configure(Pool... pools) {
+        on(() -> loop.configure(new Config(List.of(pools), List.of()), Map.of()));
         on(() -> {}); // what the ended writes have queued
     }
 
@@ -281,7 +437,7 @@ class ServiceHomesTest {
 
     /** Adds these to the others. */
     private void annotate(ServiceKey key, Map<String, String> more) {
-        Map<String, String> all = new HashMap<>(services.get(key).orElseThrow().annotations());
+        Map<String, String> all = services.annotations(key);
         all.putAll(more);
         services.annotate(key, all);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,10 +40,17 @@ class StatusWritesTest {
     private final ExecutorService pool = Executors.newCachedThreadPool();
     private final StatusWrites writes = new StatusWrites(thread, pool, this::ask, new Owner(), () -> 0.5);
 
+    private final List<String> rejections = new CopyOnWriteArrayList<>();
+
     private final class Owner implements StatusWrites.Owner {
         @Override
         public void written(StatusChange change, Outcome.Written answer) {
             told.add("written " + change.service());
+        }
+
+        @Override
+        public void rejected(StatusChange change, String cause) {
+            rejections.add(cause);
         }
 
         @Override
@@ -137,6 +145,11 @@ class StatusWritesTest {
 
         assertEquals("written shop/other", tell(), "others do not wait");
         assertEquals("again shop/web", tell());
+
+        submit("web");
+        next().answer().add(new Outcome.Refused("403 not allowed by the test"));
+        assertEquals("again shop/web", tell());
+        assertEquals(List.of("403 not allowed by the test"), rejections, "retries do not repeat the Event");
     }
 
     @Test

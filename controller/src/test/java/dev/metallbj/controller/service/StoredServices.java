@@ -11,6 +11,7 @@ import dev.metallbj.runtime.kubernetes.model.ServiceSpec;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,16 +48,44 @@ final class StoredServices implements KnownServices.Cache, StatusWriter {
         return key;
     }
 
+    /** Replaces all annotations, as an update by the Service's owner does. */
     void annotate(ServiceKey key, Map<String, String> annotations) {
+        Service old = get(key).orElseThrow();
+        StoredState state = StoredState.of(old);
+        edit(key, annotations, state.home(), state.history());
+    }
+
+    /** Replaces all annotations and the two conditions with the stored state. */
+    void edit(ServiceKey key, Map<String, String> annotations, Optional<String> home, Optional<String> history) {
         Service old = get(key).orElseThrow();
         stored.put(
                 key,
                 service(
                         key,
-                        Instant.parse(old.getMetadata().getCreationTimestamp()),
+                        old.created(),
                         annotations,
                         old.getSpec().ports().getFirst().port(),
-                        old.getStatus()));
+                        with(old.getStatus(), home, history)));
+    }
+
+    /** Returns all annotations, including those that the model keeps in fields. */
+    Map<String, String> annotations(ServiceKey key) {
+        Service service = get(key).orElseThrow();
+        Map<String, String> all = new HashMap<>(service.annotations());
+        service.historyAnnotation().ifPresent(history -> all.put(Service.ADDRESS_HISTORY, history));
+        return all;
+    }
+
+    StoredState state(ServiceKey key) {
+        return StoredState.of(get(key).orElseThrow());
+    }
+
+    private static ServiceStatus with(ServiceStatus status, Optional<String> home, Optional<String> history) {
+        List<Condition> conditions = new ArrayList<>(status.conditions());
+        home.ifPresent(text -> conditions.add(new Condition(ServiceStatus.HOME, "True", "Selected", text, "", 0)));
+        history.ifPresent(
+                text -> conditions.add(new Condition(ServiceStatus.ADDRESS_HISTORY, "True", "Recorded", text, "", 0)));
+        return new ServiceStatus(status.loadBalancer(), conditions);
     }
 
     long revision() {
@@ -129,31 +158,32 @@ final class StoredServices implements KnownServices.Cache, StatusWriter {
                 new HashMap<>(Objects.requireNonNullElse(old.getMetadata().getAnnotations(), Map.of()));
         annotations.remove(ServiceAnnotations.ALLOCATED_FROM);
         write.pool().ifPresent(pool -> annotations.put(ServiceAnnotations.ALLOCATED_FROM, pool));
-        if (change.movesAddresses()) {
-            annotations.put(Service.ADDRESS_HISTORY, change.history());
-        }
-        change.home()
-                .ifPresentOrElse(
-                        home -> annotations.put(HomeNode.ANNOTATION, home),
-                        () -> annotations.remove(HomeNode.ANNOTATION));
+        StoredState state = change.state();
+        annotations.compute(
+                Service.ADDRESS_HISTORY, (_, _) -> state.historyAnnotation().orElse(null));
+        annotations.compute(
+                HomeNode.ANNOTATION, (_, _) -> state.homeAnnotation().orElse(null));
         Service now = service(
                 change.service(),
                 Instant.parse(old.getMetadata().getCreationTimestamp()),
                 annotations,
                 old.getSpec().ports().getFirst().port(),
-                new ServiceStatus(
-                        new LoadBalancerStatus(write.ingress().stream()
-                                .map(ip -> new LoadBalancerIngress(ip, "", "VIP", List.of()))
-                                .toList()),
-                        write.condition().stream()
-                                .map(condition -> new Condition(
-                                        ServiceStatus.ASSIGNED,
-                                        condition.assigned() ? "True" : "False",
-                                        condition.reason(),
-                                        condition.message(),
-                                        "",
-                                        0))
-                                .toList()));
+                with(
+                        new ServiceStatus(
+                                new LoadBalancerStatus(write.ingress().stream()
+                                        .map(ip -> new LoadBalancerIngress(ip, "", "VIP", List.of()))
+                                        .toList()),
+                                write.condition().stream()
+                                        .map(condition -> new Condition(
+                                                ServiceStatus.ASSIGNED,
+                                                condition.assigned() ? "True" : "False",
+                                                condition.reason(),
+                                                condition.message(),
+                                                "",
+                                                0))
+                                        .toList()),
+                        state.home(),
+                        state.history()));
         stored.put(change.service(), now);
         writes.merge(change.service(), 1, Integer::sum);
         return new Outcome.Written(now);

@@ -1,11 +1,13 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.config.AddressEntry;
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -137,6 +139,10 @@ final class Views {
             return this;
         }
 
+        String history() {
+            return annotations.getOrDefault(Service.ADDRESS_HISTORY, "");
+        }
+
         ServiceKey key() {
             return key;
         }
@@ -145,6 +151,7 @@ final class Views {
             return new ServiceView(
                     key,
                     "uid-" + key,
+                    0,
                     created,
                     labels,
                     ServiceAnnotations.of(annotations),
@@ -159,15 +166,21 @@ final class Views {
                     ports,
                     ingress,
                     false,
-                    condition);
+                    condition,
+                    annotatedState(annotations));
         }
 
         /** What the API server would hold after the plan was carried out. */
         Svc carryOut(Plan plan) {
+            return carryOut(plan, new Allocator());
+        }
+
+        /** Also keeps the previous IPs that the pools of this allocator allow. */
+        Svc carryOut(Plan plan, Allocator allocator) {
             plan.write().ifPresent(write -> {
                 Map<String, String> changed = new HashMap<>(annotations);
                 if (!write.leavesAddresses(view())) {
-                    remember(write.ingress(), ingress, changed);
+                    remember(write.ingress(), view(), allocator, changed);
                 }
                 ingress = write.ingress();
                 changed.remove(ServiceAnnotations.ALLOCATED_FROM);
@@ -182,13 +195,22 @@ final class Views {
     private Views() {}
 
     /** Puts into the annotations what the controller writes with new addresses. */
-    static void remember(List<String> now, List<String> before, Map<String, String> annotations) {
-        String history = AddressHistory.after(now, before, annotations.getOrDefault(Service.ADDRESS_HISTORY, ""));
+    static void remember(List<String> now, ServiceView before, Allocator allocator, Map<String, String> annotations) {
+        String history = AddressHistory.after(now, before, allocator);
         if (history.isEmpty()) {
             annotations.remove(Service.ADDRESS_HISTORY);
         } else {
             annotations.put(Service.ADDRESS_HISTORY, history);
         }
+    }
+
+    /** Returns the state of a Service that has only the annotations, as after a restore without the status. */
+    static StoredState annotatedState(Map<String, String> annotations) {
+        return new StoredState(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(annotations.get(HomeNode.ANNOTATION)),
+                Optional.ofNullable(annotations.get(Service.ADDRESS_HISTORY)));
     }
 
     static Svc svc(String name) {

@@ -112,7 +112,7 @@ class AssignmentIT {
 
         cluster.awaitIps(shop, "web", "192.0.2.8");
         assertEquals(
-                List.of("example.com/Checked", "metallb.io/Assigned"),
+                List.of("example.com/Checked", "metallb.io/AddressHistory", "metallb.io/Assigned"),
                 cluster.get(shop, "web").getStatus().getConditions().stream()
                         .map(condition -> condition.getType())
                         .sorted()

@@ -279,6 +279,36 @@ final class ControllerCluster implements AutoCloseable {
                                 + (ips.length == 0 ? "null" : "[" + ingress + "]") + "}}}");
     }
 
+    /** Returns the message of a Service's condition; empty if there is no such condition. */
+    String conditionMessage(String namespace, String name, String type) {
+        return get(namespace, name).getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals(type))
+                .map(condition -> condition.getMessage())
+                .findFirst()
+                .orElse("");
+    }
+
+    void removeCondition(String namespace, String name, String type) {
+        client().services()
+                .inNamespace(namespace)
+                .withName(name)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.STRATEGIC_MERGE),
+                        "{\"status\": {\"conditions\": [{\"type\": \"" + type + "\", \"$patch\": \"delete\"}]}}");
+    }
+
+    Map<String, String> annotations(String namespace, String name) {
+        return Objects.requireNonNullElse(get(namespace, name).getMetadata().getAnnotations(), Map.of());
+    }
+
+    /** Replaces all annotations of a Service with an update, as an operator does. */
+    void setAnnotations(String namespace, String name, Map<String, String> annotations) {
+        Service service = get(namespace, name);
+        service.getMetadata().setAnnotations(annotations);
+        client().resource(service).update();
+    }
+
     List<String> ips(String namespace, String name) {
         return ServiceAddresses.of(get(namespace, name));
     }

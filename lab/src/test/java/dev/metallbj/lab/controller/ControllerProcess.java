@@ -28,13 +28,18 @@ final class ControllerProcess implements AutoCloseable {
 
     /** @param log takes what it prints */
     static ControllerProcess start(Path kubeconfig, Path log, String... flags) throws IOException {
+        return start(System.getProperty("java.class.path"), kubeconfig, log, flags);
+    }
+
+    /** Starts the controller that is on this class path, for example that of an earlier release. */
+    static ControllerProcess start(String classPath, Path kubeconfig, Path log, String... flags) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx24m",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 Controller.class.getName(),
                 "--status-page-port=0"));
         command.addAll(List.of(flags));

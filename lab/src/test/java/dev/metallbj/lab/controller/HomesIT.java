@@ -11,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -55,16 +53,12 @@ class HomesIT {
         cluster = ControllerCluster.start();
         cluster.shortenTimers(Duration.ofSeconds(10));
         for (String node : List.of("a", "b", "c", "cordoned", "excluded")) {
-            node(node);
-            speaker(node);
+            SpeakerNodes.createNode(cluster, node);
+            SpeakerNodes.createSpeakerPod(cluster, node, "0.2.0");
         }
-        node("silent");
+        SpeakerNodes.createNode(cluster, "silent");
         cluster.pool("green", "192.0.2.0/24", "2001:db8::/120");
-        cluster.server().manifests().applyText("""
-                apiVersion: metallb.io/v1beta1
-                kind: L2Advertisement
-                metadata: {name: all}
-                """, SYSTEM, Map.of());
+        SpeakerNodes.advertiseAll(cluster);
         cluster.runController();
     }
 
@@ -180,6 +174,7 @@ class HomesIT {
         cluster.stopController();
         for (int i = 0; i < 3; i++) {
             annotate(names.get(i), "");
+            cluster.removeCondition(shop, names.get(i), "metallb.io/Home");
         }
         // All are announced by one node: three have lost their home, and one is at home elsewhere.
         String other = names.subList(3, 6).stream()
@@ -233,54 +228,6 @@ class HomesIT {
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), """
                         {"status": {"node": "%s", "serviceName": "%s", "serviceNamespace": "%s"}}""".formatted(node, service, shop));
-    }
-
-    private static void node(String name) {
-        var node = new NodeBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .addToLabels(
-                        name.equals("excluded")
-                                ? Map.of("node.kubernetes.io/exclude-from-external-load-balancers", "")
-                                : Map.of())
-                .endMetadata()
-                .withNewSpec()
-                .withUnschedulable(name.equals("cordoned") ? true : null)
-                .endSpec()
-                .withNewStatus()
-                .addNewCondition()
-                .withType("Ready")
-                .withStatus("True")
-                .endCondition()
-                .endStatus()
-                .build();
-        cluster.client().resource(node).create();
-        cluster.client().resource(node).patchStatus();
-    }
-
-    private static void speaker(String node) {
-        var pod = new PodBuilder()
-                .withNewMetadata()
-                .withNamespace(SYSTEM)
-                .withName("speaker-" + node)
-                .addToLabels("app.kubernetes.io/component", "speaker")
-                .endMetadata()
-                .withNewSpec()
-                .withNodeName(node)
-                .addNewContainer()
-                .withName("speaker")
-                .withImage("registry.example/speaker")
-                .endContainer()
-                .endSpec()
-                .withNewStatus()
-                .addNewCondition()
-                .withType("Ready")
-                .withStatus("True")
-                .endCondition()
-                .endStatus()
-                .build();
-        cluster.client().resource(pod).create();
-        cluster.client().resource(pod).patchStatus();
     }
 
     /** As the speaker of a node says it in its ConfigurationState. */

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One write to a Service: its addresses, its annotations and one condition together, as a strategic merge patch of the {@code status} subresource.
+ * One write to a Service: its addresses, its annotations and its conditions together, as a strategic merge patch of the {@code status} subresource.
  * What is not named here stays as it is, so that fields we do not model are never lost; in such a patch the API server merges conditions by their
  * type, so that those of others stay, and replaces the list of addresses (behaviour 4.9).
  *
  * @param resourceVersion of the state the decision was made from; a Service changed since then is refused with 409
  * @param addresses the whole list, in order; an empty list clears it; nothing = leave it alone
  * @param annotations key to new value, empty = remove the key; keys not named stay
- * @param condition what to do about one condition; nothing = leave all alone
+ * @param conditions the conditions to change; all others stay
  */
 public record ServiceStatusPatch(
         String namespace,
@@ -33,9 +33,26 @@ public record ServiceStatusPatch(
         String resourceVersion,
         Optional<List<String>> addresses,
         Map<String, Optional<String>> annotations,
-        Optional<ConditionEdit> condition) {
+        List<ConditionEdit> conditions) {
 
     private static final KubernetesSerialization JSON = Clients.serialization();
+
+    /** Creates a patch that changes at most one condition. */
+    public ServiceStatusPatch(
+            String namespace,
+            String name,
+            String resourceVersion,
+            Optional<List<String>> addresses,
+            Map<String, Optional<String>> annotations,
+            Optional<ConditionEdit> condition) {
+        this(
+                namespace,
+                name,
+                resourceVersion,
+                addresses,
+                annotations,
+                condition.stream().toList());
+    }
 
     /** A change of one condition. */
     public sealed interface ConditionEdit {
@@ -103,7 +120,11 @@ public record ServiceStatusPatch(
         }
         Map<String, Object> status = new LinkedHashMap<>();
         addresses.ifPresent(list -> status.put("loadBalancer", loadBalancer(list)));
-        condition.ifPresent(edit -> status.put("conditions", List.of(member(edit))));
+        if (!conditions.isEmpty()) {
+            status.put(
+                    "conditions",
+                    conditions.stream().map(ServiceStatusPatch::member).toList());
+        }
         return JSON.asJson(Map.of("metadata", metadata, "status", status));
     }
 

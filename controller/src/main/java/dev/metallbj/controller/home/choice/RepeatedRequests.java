@@ -15,7 +15,8 @@ public final class RepeatedRequests {
     /** Answers to one text of one Service within {@link #WINDOW}. */
     static final int ANSWERS = 3;
 
-    static final Duration WINDOW = Duration.ofSeconds(60);
+    /** The period in which answers are counted. */
+    public static final Duration WINDOW = Duration.ofSeconds(60);
 
     /** About 100 bytes each. One command may ask for all Services, and only the last of them are remembered then. */
     static final int REMEMBERED = 1_000;
