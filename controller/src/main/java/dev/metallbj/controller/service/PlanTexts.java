@@ -34,6 +34,13 @@ final class PlanTexts {
         return assigned(assignment) + ", but no " + missing + " address: " + refusal.message();
     }
 
+    /** The refusal of a second IP covers only the Service's own pool, although another pool may have both families. */
+    static String withOtherPoolHint(String text) {
+        return text
+                + " Both IPs must come from one pool; to move the Service to another pool, name it in the annotation"
+                + " metallb.io/address-pool.";
+    }
+
     static String keptInvalid(Assignment assignment, String problem) {
         return assigned(assignment) + "; the service keeps it because its new request is invalid: " + problem;
     }

@@ -280,7 +280,11 @@ final class PlanningPass {
         if (families != Families.DUAL_BUT_SINGLE_STACK) {
             Optional<Assignment> again = known(history(current)).take(families, current);
             if (again.isPresent()) {
-                return given(again.get(), families, current);
+                boolean losesFamily = families.preferDual()
+                        && current.size() == 2
+                        && again.get().addresses().size() == 1
+                        && allocator.poolOf(current).isEmpty();
+                return given(losesFamily ? bothFamilies(again.get(), current) : again.get(), families, current);
             }
         }
         allocator.unassign(key);
@@ -291,6 +295,21 @@ final class PlanningPass {
                         : outcome.refused(Waiting.after(refusal, List.of(), families, shares()), refusal.message());
             case Assignment assignment -> given(assignment, families, current);
         };
+    }
+
+    /**
+     * A pool change has taken one of two IPs. The clients of that family matter more than the IP that remains, so the
+     * Service moves to a pool that has both families, if there is one.
+     */
+    private Assignment bothFamilies(Assignment remaining, List<IpAddress> current) {
+        Optional<Assignment> previous = known(history(current)).take(Families.DUAL, current);
+        if (previous.isPresent()) {
+            return previous.get();
+        }
+        allocator.unassign(key);
+        return choose(Families.DUAL) instanceof Assignment both
+                ? both
+                : (Assignment) allocator.assign(applicant, remaining.addresses());
     }
 
     private Plan given(Assignment assignment, Families families, List<IpAddress> current) {
@@ -380,12 +399,13 @@ final class PlanningPass {
         outcome.say(normal(
                 "AdditionalAssignFailed",
                 "cannot assign additional IP in " + policy + ": " + PlanTexts.withLost(refusal.message(), lost)));
+        String text = PlanTexts.without(assignment, missing, refusal);
         return outcome.settled(
                 assignment,
                 Optional.of(waiting),
                 AssignedCondition.partly(
                         PendingReason.SECOND_FAMILY_MISSING,
-                        outcome.told(PlanTexts.without(assignment, missing, refusal))));
+                        outcome.told(policy.equals("PreferDualStack") ? PlanTexts.withOtherPoolHint(text) : text)));
     }
 
     /** Requested addresses are written in the order of their texts, whatever the order of the request. */

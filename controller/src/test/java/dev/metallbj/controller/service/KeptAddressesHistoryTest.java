@@ -155,7 +155,9 @@ class KeptAddressesHistoryTest {
             }
             boolean inOnePool = could.stream().map(this::poolOf).distinct().count() == 1;
             // Who needs two goes where there are two, rather than to stay with one.
-            boolean another = view.ipFamilyPolicy().equals("RequireDualStack")
+            // The same holds for a Service that prefers two and has lost one.
+            boolean hadTwo = before.getOrDefault(service.key(), List.of()).size() == 2;
+            boolean another = (hadTwo || view.ipFamilyPolicy().equals("RequireDualStack"))
                     && (could.size() == 1 || !inOnePool)
                     && now.size() == 2;
             if (inOnePool && !another) {

@@ -168,6 +168,32 @@ class KeptAddressesTest {
     }
 
     @Test
+    void aServiceThatLosesAFamilyMovesToAPoolWithBoth() {
+        serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
+        Pool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
+        cluster.pools(HOME, both);
+        cluster.pools(pool("home", "2001:db8::a0/124"), both);
+        assertEquals(2, ips().size());
+        assertEquals("both", web.view().annotations().allocatedFrom().orElseThrow());
+    }
+
+    @Test
+    void aServiceThatNeverHadBothFamiliesStays() {
+        Pool four = pool("home", "192.0.2.10-192.0.2.20");
+        cluster.pools(four);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(web.preferDual()));
+        cluster.pools(four, pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("192.0.2.10"), ips());
+    }
+
+    @Test
+    void aServiceThatRequestsItsPoolKeepsTheRemainingFamily() {
+        serve(web.preferDual().annotated(Map.of("metallb.io/address-pool", "home")), "192.0.2.11", "2001:db8::a1");
+        cluster.pools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("2001:db8::a1"), ips());
+    }
+
+    @Test
     void ofAPoolThatIsSplitByFamilyTheFirstAddressStays() {
         serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
         cluster.pools();

@@ -271,7 +271,9 @@ class PendingIT {
         assertEquals(
                 "Assigned IP [\"192.0.2.8\"] from the pool \"green\", but no IPv6 address: no available IPs: "
                         + "no IP left in the pool \"green\", which has no IPv6 addresses. "
-                        + "Add addresses of that family to a pool.",
+                        + "Add addresses of that family to a pool."
+                        + " Both IPs must come from one pool; to move the Service to another pool, name it in the"
+                        + " annotation metallb.io/address-pool.",
                 condition("web", OURS).orElseThrow().getMessage());
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"secondFamilyMissing\"}", 1);
 
