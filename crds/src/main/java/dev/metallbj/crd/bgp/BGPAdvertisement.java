@@ -85,7 +85,7 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
                     "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If"
                             + " omitted or 0, 100 is sent.")
             @Min(0)
-            @Max(Fields.MAX_UINT32)
+            @Max(FieldValidator.MAX_UINT32)
             @Nullable
             Long localPref,
 

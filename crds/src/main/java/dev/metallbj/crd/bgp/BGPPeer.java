@@ -59,13 +59,13 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             @JsonPropertyDescription("The AS number of the nodes. Must not be 0.")
             @Required
             @Min(0)
-            @Max(Fields.MAX_UINT32)
+            @Max(FieldValidator.MAX_UINT32)
             @Nullable
             Long myASN,
 
             @JsonPropertyDescription("The AS number of the router. Set either this or dynamicASN.")
             @Min(0)
-            @Max(Fields.MAX_UINT32)
+            @Max(FieldValidator.MAX_UINT32)
             @Nullable
             Long peerASN,
 
@@ -77,7 +77,7 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             @JsonPropertyDescription(
                     "The AS number to present to this router instead of myASN, in the session and in the" + " AS path.")
             @Min(1)
-            @Max(Fields.MAX_UINT32)
+            @Max(FieldValidator.MAX_UINT32)
             @Nullable
             Long localASN,
 

@@ -21,26 +21,26 @@ final class BgpAdvertisementReader {
 
     private final BGPAdvertisement resource;
     private final BGPAdvertisement.Spec spec;
-    private final Fields fields;
+    private final FieldValidator fields;
 
-    BgpAdvertisementReader(BGPAdvertisement resource, Fields fields) {
+    BgpAdvertisementReader(BGPAdvertisement resource, FieldValidator fields) {
         this.resource = resource;
         this.spec = resource.getSpec();
         this.fields = fields;
     }
 
     /** The advertisement, of use only if there is no problem. */
-    Advertisement read(List<Pool> pools, CommunityNames names) {
+    Advertisement read(List<Pool> pools, CommunityResolver names) {
         List<Pool> selected = select(pools);
         return new Advertisement(
                 resource.name(),
                 names(selected.stream()),
-                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                fields.selectors(FieldValidator.NODE_SELECTORS, spec.nodeSelectors()),
                 fields.selectors("spec.serviceSelectors", spec.serviceSelectors()),
                 Set.copyOf(fields.names("spec.peers", spec.peers())),
                 length("spec.aggregationLength", spec.aggregationLength(), IpFamily.IPV4, selected),
                 length("spec.aggregationLengthV6", spec.aggregationLengthV6(), IpFamily.IPV6, selected),
-                fields.number("spec.localPref", spec.localPref(), 0, Fields.MAX_UINT32, 0),
+                fields.number("spec.localPref", spec.localPref(), 0, FieldValidator.MAX_UINT32, 0),
                 communities(names));
     }
 
@@ -92,7 +92,7 @@ final class BgpAdvertisementReader {
             return length;
         }
         if (!spec.serviceSelectors().isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     field,
                     length,
                     "would also cover Services that serviceSelectors exclude; remove either the"
@@ -101,7 +101,7 @@ final class BgpAdvertisementReader {
         for (Pool pool : pools) {
             for (IpRange range : pool.ranges()) {
                 if (range.family() == family && length < shortestPrefix(range)) {
-                    fields.refuse(
+                    fields.reject(
                             field,
                             length,
                             "would announce more than " + range + " of IPAddressPool " + pool.name()
@@ -113,14 +113,14 @@ final class BgpAdvertisementReader {
         return length;
     }
 
-    private List<CommunityValue> communities(CommunityNames names) {
+    private List<CommunityValue> communities(CommunityResolver names) {
         List<String> texts = fields.names("spec.communities", spec.communities());
         List<CommunityValue> values = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
             names.resolve("spec.communities[" + i + "]", texts.get(i), fields).ifPresent(values::add);
         }
         if (values.stream().mapToInt(value -> value.large() ? 12 : 4).sum() > MAX_COMMUNITY_BYTES) {
-            fields.refuse(
+            fields.reject(
                     "spec.communities",
                     "",
                     "has too many entries for one BGP message; at most 900 are allowed, and a large"

@@ -22,12 +22,12 @@ import java.util.Optional;
  * preference, and a peer with echo mode for IPv6, are named and stay in force: nobody loses a route over that.
  */
 public final class BgpParser {
-    private record Candidate(Peer peer, Fields fields) {}
+    private record Candidate(Peer peer, FieldValidator fields) {}
 
     private final List<Pool> pools;
     private final Map<String, String> nodeLabels;
     private final BgpConfig before;
-    private final List<Fields> checked = new ArrayList<>();
+    private final List<FieldValidator> checked = new ArrayList<>();
 
     private BgpParser(List<Pool> pools, Map<String, String> nodeLabels, BgpConfig before) {
         this.pools = pools;
@@ -47,14 +47,14 @@ public final class BgpParser {
 
     private ParsedBgp parseAll(BgpObjects objects) {
         Map<String, BfdProfile> profiles = readProfiles(objects.profiles());
-        CommunityNames names = new CommunityNames();
-        for (Community resource : byAge(objects.communities())) {
-            Fields fields = new Fields(resource);
+        CommunityResolver names = new CommunityResolver();
+        for (Community resource : sortByAge(objects.communities())) {
+            FieldValidator fields = new FieldValidator(resource);
             checked.add(fields);
             names.define(resource, fields);
         }
         List<Advertisement> advertisements = readAdvertisements(objects.advertisements(), names);
-        List<Peer> peers = oneForEachConnection(readPeers(objects, profiles), advertisements);
+        List<Peer> peers = deduplicateConnections(readPeers(objects, profiles), advertisements);
         return new ParsedBgp(
                 new BgpConfig(peers, advertisements),
                 checked.stream().flatMap(fields -> fields.problems().stream()).toList(),
@@ -63,46 +63,46 @@ public final class BgpParser {
 
     private Map<String, BfdProfile> readProfiles(List<BFDProfile> resources) {
         Map<String, BfdProfile> profiles = new HashMap<>();
-        for (BFDProfile resource : byAge(resources)) {
-            Fields fields = new Fields(resource);
+        for (BFDProfile resource : sortByAge(resources)) {
+            FieldValidator fields = new FieldValidator(resource);
             checked.add(fields);
-            BfdProfile read = ProfileReader.read(resource, fields);
+            BfdProfile read = BfdProfileReader.read(resource, fields);
             (fields.problems().isEmpty() ? Optional.of(read) : lastProfile(read.name()))
                     .ifPresent(profile -> profiles.put(profile.name(), profile));
         }
         return profiles;
     }
 
-    private List<Advertisement> readAdvertisements(List<BGPAdvertisement> resources, CommunityNames names) {
-        List<Advertisement> inForce = new ArrayList<>();
-        for (BGPAdvertisement resource : byAge(resources)) {
-            Fields fields = new Fields(resource);
+    private List<Advertisement> readAdvertisements(List<BGPAdvertisement> resources, CommunityResolver names) {
+        List<Advertisement> effective = new ArrayList<>();
+        for (BGPAdvertisement resource : sortByAge(resources)) {
+            FieldValidator fields = new FieldValidator(resource);
             Advertisement read = new BgpAdvertisementReader(resource, fields).read(pools, names);
             if (fields.excludes(read.nodeSelectors(), nodeLabels)) {
                 continue;
             }
             checked.add(fields);
             if (!fields.problems().isEmpty()) {
-                lastAdvertisement(read.name()).ifPresent(inForce::add);
+                lastAdvertisement(read.name()).ifPresent(effective::add);
                 continue;
             }
-            for (Advertisement other : inForce) {
-                Optional<Pool> contested = Clashes.contestedPool(read, other, pools);
-                if (contested.isPresent()) {
-                    Clashes.refuseLocalPref(read, other, contested.get(), fields);
+            for (Advertisement other : effective) {
+                Optional<Pool> conflicting = ConflictRules.conflictingPool(read, other, pools);
+                if (conflicting.isPresent()) {
+                    ConflictRules.rejectLocalPref(read, other, conflicting.get(), fields);
                     break;
                 }
             }
-            inForce.add(read);
+            effective.add(read);
         }
-        inForce.sort(Comparator.comparing(Advertisement::name));
-        return inForce;
+        effective.sort(Comparator.comparing(Advertisement::name));
+        return effective;
     }
 
     private List<Candidate> readPeers(BgpObjects objects, Map<String, BfdProfile> profiles) {
         List<Candidate> candidates = new ArrayList<>();
-        for (BGPPeer resource : byAge(objects.peers())) {
-            Fields fields = new Fields(resource);
+        for (BGPPeer resource : sortByAge(objects.peers())) {
+            FieldValidator fields = new FieldValidator(resource);
             Peer read = new PeerReader(resource, fields).read(profiles, objects.secrets());
             if (!fields.excludes(read.nodeSelectors(), nodeLabels)) {
                 checked.add(fields);
@@ -114,35 +114,35 @@ public final class BgpParser {
     }
 
     /** The peer that has a connection keeps it. */
-    private List<Peer> oneForEachConnection(List<Candidate> candidates, List<Advertisement> advertisements) {
+    private List<Peer> deduplicateConnections(List<Candidate> candidates, List<Advertisement> advertisements) {
         candidates.sort(Comparator.comparing(candidate -> isNewConnection(candidate.peer())));
-        List<Peer> inForce = new ArrayList<>();
+        List<Peer> effective = new ArrayList<>();
         for (Candidate candidate : candidates) {
             Peer peer = candidate.peer();
-            Optional<Peer> holder = holder(peer, inForce);
+            Optional<Peer> holder = holder(peer, effective);
             if (holder.isPresent()) {
-                Clashes.refuseConnection(peer, holder.get(), candidate.fields());
+                ConflictRules.rejectConnection(peer, holder.get(), candidate.fields());
                 lastPeer(peer.name())
-                        .filter(last -> holder(last, inForce).isEmpty())
-                        .ifPresent(inForce::add);
+                        .filter(last -> holder(last, effective).isEmpty())
+                        .ifPresent(effective::add);
             } else {
-                Clashes.checkEcho(peer, advertisements, pools, candidate.fields());
-                inForce.add(peer);
+                ConflictRules.checkEcho(peer, advertisements, pools, candidate.fields());
+                effective.add(peer);
             }
         }
-        inForce.sort(Comparator.comparing(Peer::name));
-        return inForce;
+        effective.sort(Comparator.comparing(Peer::name));
+        return effective;
     }
 
     private boolean isNewConnection(Peer peer) {
         return lastPeer(peer.name())
-                .filter(last -> Clashes.sameConnection(last, peer))
+                .filter(last -> ConflictRules.sameConnection(last, peer))
                 .isEmpty();
     }
 
-    private static Optional<Peer> holder(Peer peer, List<Peer> inForce) {
-        return inForce.stream()
-                .filter(other -> Clashes.sameConnection(peer, other))
+    private static Optional<Peer> holder(Peer peer, List<Peer> effective) {
+        return effective.stream()
+                .filter(other -> ConflictRules.sameConnection(peer, other))
                 .findFirst();
     }
 
@@ -167,7 +167,7 @@ public final class BgpParser {
     }
 
     // Of two that clash the newer is at fault; and a cache has no order, but the messages must have one.
-    private static <T extends BgpResource<?>> List<T> byAge(List<T> resources) {
+    private static <T extends BgpResource<?>> List<T> sortByAge(List<T> resources) {
         Comparator<T> age = Comparator.comparing(
                 resource -> requireNonNullElse(resource.getMetadata().getCreationTimestamp(), ""));
         return resources.stream()

@@ -18,7 +18,7 @@ import java.util.List;
 public abstract sealed class BgpResource<S extends Record> extends MetallbResource
         permits BGPPeer, BGPAdvertisement, Community, BFDProfile {
     private final Class<S> type;
-    private final LenientRecords records = new LenientRecords();
+    private final LenientRecordReader records = new LenientRecordReader();
     private S spec;
 
     BgpResource(Class<S> type) {
@@ -46,7 +46,7 @@ public abstract sealed class BgpResource<S extends Record> extends MetallbResour
         return requireNonNullElse(getMetadata().getName(), "");
     }
 
-    final List<LenientRecords.Misfit> misfits() {
-        return records.misfits();
+    final List<LenientRecordReader.SchemaViolation> violations() {
+        return records.violations();
     }
 }

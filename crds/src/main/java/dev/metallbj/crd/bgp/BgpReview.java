@@ -32,16 +32,17 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
 
     /** Of a peer among all that are stored; one of its name is what it replaces. */
     public static BgpReview of(BGPPeer resource, List<BGPPeer> stored) {
-        Fields fields = new Fields(resource);
+        FieldValidator fields = new FieldValidator(resource);
         Peer peer = new PeerReader(resource, fields).read(Map.of(), Map.of());
         List<Clash> clashes = new ArrayList<>();
         for (BGPPeer each : without(resource, stored)) {
-            Fields ofOther = new Fields(each);
-            Peer other = new PeerReader(each, ofOther).read(Map.of(), Map.of());
-            if (lasting(ofOther).isEmpty() && Clashes.sameConnection(peer, other)) {
-                Fields together = new Fields(resource);
-                Clashes.refuseConnection(peer, other, together);
-                clashes.add(new Clash(together.problems().getFirst(), peer.nodeSelectors(), other.nodeSelectors()));
+            FieldValidator otherFields = new FieldValidator(each);
+            Peer other = new PeerReader(each, otherFields).read(Map.of(), Map.of());
+            if (ownProblems(otherFields).isEmpty() && ConflictRules.sameConnection(peer, other)) {
+                FieldValidator conflictFields = new FieldValidator(resource);
+                ConflictRules.rejectConnection(peer, other, conflictFields);
+                clashes.add(
+                        new Clash(conflictFields.problems().getFirst(), peer.nodeSelectors(), other.nodeSelectors()));
             }
         }
         return from(fields, clashes);
@@ -50,18 +51,19 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
     /** Of an advertisement among all that are stored; one of its name is what it replaces. */
     public static BgpReview of(
             BGPAdvertisement resource, List<BGPAdvertisement> stored, List<Pool> pools, List<Community> communities) {
-        CommunityNames names = names(communities);
-        Fields fields = new Fields(resource);
+        CommunityResolver names = names(communities);
+        FieldValidator fields = new FieldValidator(resource);
         Advertisement own = new BgpAdvertisementReader(resource, fields).read(pools, names);
         List<Clash> clashes = new ArrayList<>();
         for (BGPAdvertisement each : without(resource, stored)) {
-            Fields ofOther = new Fields(each);
-            Advertisement other = new BgpAdvertisementReader(each, ofOther).read(pools, names);
-            Optional<Pool> contested = Clashes.contestedPool(own, other, pools);
-            if (lasting(ofOther).isEmpty() && contested.isPresent()) {
-                Fields together = new Fields(resource);
-                Clashes.refuseLocalPref(own, other, contested.get(), together);
-                clashes.add(new Clash(together.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
+            FieldValidator otherFields = new FieldValidator(each);
+            Advertisement other = new BgpAdvertisementReader(each, otherFields).read(pools, names);
+            Optional<Pool> conflicting = ConflictRules.conflictingPool(own, other, pools);
+            if (ownProblems(otherFields).isEmpty() && conflicting.isPresent()) {
+                FieldValidator conflictFields = new FieldValidator(resource);
+                ConflictRules.rejectLocalPref(own, other, conflicting.get(), conflictFields);
+                clashes.add(
+                        new Clash(conflictFields.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
             }
         }
         return from(fields, clashes);
@@ -69,15 +71,15 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
 
     /** Of a Community among all that are stored; one of its name is what it replaces. */
     public static BgpReview of(Community resource, List<Community> stored) {
-        Fields fields = new Fields(resource);
+        FieldValidator fields = new FieldValidator(resource);
         names(without(resource, stored)).define(resource, fields);
         return from(fields, List.of());
     }
 
     /** Of a profile, which depends on nothing else. */
     public static BgpReview of(BFDProfile resource) {
-        Fields fields = new Fields(resource);
-        ProfileReader.read(resource, fields);
+        FieldValidator fields = new FieldValidator(resource);
+        BfdProfileReader.read(resource, fields);
         return from(fields, List.of());
     }
 
@@ -96,23 +98,23 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
                 : problems;
     }
 
-    private static BgpReview from(Fields fields, List<Clash> clashes) {
-        List<ConfigProblem> problems = lasting(fields);
+    private static BgpReview from(FieldValidator fields, List<Clash> clashes) {
+        List<ConfigProblem> problems = ownProblems(fields);
         return new BgpReview(
                 problems,
                 problems.isEmpty() ? clashes : List.of(),
                 fields.warnings().stream().map(ConfigProblem::toString).toList());
     }
 
-    private static List<ConfigProblem> lasting(Fields fields) {
+    private static List<ConfigProblem> ownProblems(FieldValidator fields) {
         return fields.problems().stream()
                 .filter(problem -> problem.rule() != ConfigProblem.Rule.UNRESOLVED_REFERENCE)
                 .toList();
     }
 
-    private static CommunityNames names(List<Community> communities) {
-        CommunityNames names = new CommunityNames();
-        communities.forEach(community -> names.define(community, new Fields(community)));
+    private static CommunityResolver names(List<Community> communities) {
+        CommunityResolver names = new CommunityResolver();
+        communities.forEach(community -> names.define(community, new FieldValidator(community)));
         return names;
     }
 

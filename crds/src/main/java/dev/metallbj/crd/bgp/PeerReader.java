@@ -23,9 +23,9 @@ final class PeerReader {
 
     private final BGPPeer resource;
     private final BGPPeer.Spec spec;
-    private final Fields fields;
+    private final FieldValidator fields;
 
-    PeerReader(BGPPeer resource, Fields fields) {
+    PeerReader(BGPPeer resource, FieldValidator fields) {
         this.resource = resource;
         this.spec = resource.getSpec();
         this.fields = fields;
@@ -34,9 +34,9 @@ final class PeerReader {
     /** The peer, of use only if there is no problem. */
     Peer read(Map<String, BfdProfile> profiles, Map<String, BgpObjects.PasswordSecret> secrets) {
         if (spec.myASN() == null) {
-            fields.refuse("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
+            fields.reject("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
         }
-        long myAsn = fields.number("spec.myASN", spec.myASN(), 1, Fields.MAX_UINT32, 0);
+        long myAsn = fields.number("spec.myASN", spec.myASN(), 1, FieldValidator.MAX_UINT32, 0);
         if (spec.disableMP() && (spec.dualStackAddressFamily() || !spec.link().isEmpty())) {
             fields.warn(
                     "spec.disableMP",
@@ -45,12 +45,12 @@ final class PeerReader {
         }
         return new Peer(
                 resource.name(),
-                fields.number("spec.localASN", spec.localASN(), 1, Fields.MAX_UINT32, myAsn),
+                fields.number("spec.localASN", spec.localASN(), 1, FieldValidator.MAX_UINT32, myAsn),
                 remoteAsn(myAsn),
                 transport(secrets),
                 TimersReader.read(spec, fields),
                 routerId(),
-                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                fields.selectors(FieldValidator.NODE_SELECTORS, spec.nodeSelectors()),
                 resource.profileName().flatMap(name -> profile(name, profiles)),
                 spec.enableGracefulRestart(),
                 spec.ebgpMultiHop(),
@@ -62,19 +62,19 @@ final class PeerReader {
         boolean given = requireNonNullElse(spec.peerASN(), 0L) != 0;
         String dynamic = spec.dynamicASN();
         if (dynamic.isEmpty()) {
-            long asn = fields.number("spec.peerASN", spec.peerASN(), 0, Fields.MAX_UINT32, -1);
+            long asn = fields.number("spec.peerASN", spec.peerASN(), 0, FieldValidator.MAX_UINT32, -1);
             if (!given) {
-                fields.refuse(
+                fields.reject(
                         "spec.peerASN", "", "is missing or 0; set it to the router's AS number, or set dynamicASN");
             } else if (asn == myAsn && spec.ebgpMultiHop()) {
-                fields.refuse("spec.ebgpMultiHop", true, "applies only to eBGP, but peerASN equals myASN; remove it");
+                fields.reject("spec.ebgpMultiHop", true, "applies only to eBGP, but peerASN equals myASN; remove it");
             }
             return new Peer.RemoteAsn.Exactly(asn);
         }
         if (given) {
-            fields.refuse("spec.dynamicASN", dynamic, "is set together with peerASN; remove one");
+            fields.reject("spec.dynamicASN", dynamic, "is set together with peerASN; remove one");
         } else if (!dynamic.equals("internal") && !dynamic.equals("external")) {
-            fields.refuse("spec.dynamicASN", dynamic, "must be internal or external");
+            fields.reject("spec.dynamicASN", dynamic, "must be internal or external");
         }
         return dynamic.equals("internal") ? Peer.RemoteAsn.Dynamic.INTERNAL : Peer.RemoteAsn.Dynamic.EXTERNAL;
     }
@@ -83,12 +83,12 @@ final class PeerReader {
         Optional<IpAddress> address = address("spec.peerAddress", spec.peerAddress());
         String link = device("spec.interface", spec.link());
         if (spec.peerAddress().isEmpty() && link.isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     "spec.peerAddress",
                     "",
                     "is missing; set it to the router's address, or set interface for an unnumbered session");
         } else if (!spec.peerAddress().isEmpty() && !link.isEmpty()) {
-            fields.refuse("spec.interface", link, "is set together with peerAddress; remove one");
+            fields.reject("spec.interface", link, "is set together with peerAddress; remove one");
         }
         Optional<IpAddress> source = address("spec.sourceAddress", spec.sourceAddress());
         if (source.isPresent()
@@ -119,7 +119,7 @@ final class PeerReader {
     private Optional<IpAddress> address(String field, String text) {
         Optional<IpAddress> address = IpAddress.tryParse(Blanks.trim(text));
         if (address.isEmpty() && !text.isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     field,
                     text,
                     "is not an IP address; use an address such as 192.0.2.1, without a prefix length,"
@@ -131,7 +131,7 @@ final class PeerReader {
     private String device(String field, String text) {
         String name = Blanks.trim(text);
         if (bytes(name) > MAX_DEVICE_BYTES || name.chars().anyMatch(c -> c <= ' ' || c == '/')) {
-            fields.refuse(
+            fields.reject(
                     field,
                     text,
                     "is not a valid network device name; it must be at most 15 bytes, without whitespace"
@@ -145,10 +145,10 @@ final class PeerReader {
         if (spec.password().isEmpty()) {
             return secret.map(name -> passwordIn(name, secrets.get(name))).orElse("");
         }
-        secret.ifPresent(name -> fields.refuse(SECRET, name, "is set together with password; remove one"));
+        secret.ifPresent(name -> fields.reject(SECRET, name, "is set together with password; remove one"));
         String password = withoutTrailingLineBreaks(spec.password());
         if (bytes(password) > MAX_PASSWORD_BYTES) {
-            fields.refuse("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
+            fields.reject("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
         }
         return password;
     }

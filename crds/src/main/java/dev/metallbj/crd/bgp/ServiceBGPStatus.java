@@ -50,7 +50,7 @@ public final class ServiceBGPStatus extends MetallbResource {
     /** It may have been stored without a schema. */
     @JsonSetter("status")
     void readStatus(JsonNode stored) {
-        status = stored.isObject() ? new LenientRecords().read(Status.class, "status", stored) : null;
+        status = stored.isObject() ? new LenientRecordReader().read(Status.class, "status", stored) : null;
     }
 
     /** Node and Service never change. */

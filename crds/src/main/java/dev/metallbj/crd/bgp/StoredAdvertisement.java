@@ -10,6 +10,6 @@ public final class StoredAdvertisement {
 
     /** Its pools, nodes, Services and peers, whether speakers accept it or not. Communities that are given by name are left out. */
     public static Advertisement read(BGPAdvertisement resource, List<Pool> pools) {
-        return new BgpAdvertisementReader(resource, new Fields(resource)).read(pools, new CommunityNames());
+        return new BgpAdvertisementReader(resource, new FieldValidator(resource)).read(pools, new CommunityResolver());
     }
 }

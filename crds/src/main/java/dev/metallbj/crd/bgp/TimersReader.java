@@ -12,15 +12,15 @@ final class TimersReader {
     private static final String KEEPALIVE = "spec.keepaliveTime";
     private static final String CONNECT = "spec.connectTime";
     private static final int MAX_SECONDS = 0xffff;
-    private static final String NO_DURATION = "is not a duration; use a number with a unit, such as 90s or 1m30s";
+    private static final String INVALID_DURATION = "is not a duration; use a number with a unit, such as 90s or 1m30s";
 
     /** Reading a number takes time by the square of its length. */
-    private static final int MAX_TEXT = 64;
+    private static final int MAX_DURATION_LENGTH = 64;
 
     private TimersReader() {}
 
     /** The timers, of use only if there is no problem. */
-    static Peer.Timers read(BGPPeer.Spec spec, Fields fields) {
+    static Peer.Timers read(BGPPeer.Spec spec, FieldValidator fields) {
         Optional<Duration> givenHold = duration(HOLD, spec.holdTime(), fields);
         Optional<Duration> givenKeepalive = duration(KEEPALIVE, spec.keepaliveTime(), fields);
         Duration hold = givenHold
@@ -33,10 +33,10 @@ final class TimersReader {
             String source = givenHold.isPresent()
                     ? ""
                     : "is three times keepaliveTime \"" + spec.keepaliveTime() + "\", which ";
-            fields.refuse(
+            fields.reject(
                     HOLD, spec.holdTime(), source + "is out of range; it must be 3s to 65535s, or 0s for no timeout");
         } else if (keepalive.compareTo(hold) > 0) {
-            fields.refuse(
+            fields.reject(
                     KEEPALIVE,
                     spec.keepaliveTime(),
                     "is longer than holdTime (" + hold.toSeconds() + "s); a third of holdTime is typical");
@@ -51,22 +51,22 @@ final class TimersReader {
         }
         Duration connect = duration(CONNECT, spec.connectTime(), fields).orElse(Peer.Timers.DEFAULT.connect());
         if (connect.toSeconds() < 1 || connect.toSeconds() > MAX_SECONDS || connect.toMillisPart() != 0) {
-            fields.refuse(CONNECT, spec.connectTime(), "must be whole seconds, 1s to 65535s");
+            fields.reject(CONNECT, spec.connectTime(), "must be whole seconds, 1s to 65535s");
         }
         return new Peer.Timers(wholeHold, keepalive, connect);
     }
 
-    private static Optional<Duration> duration(String field, String text, Fields fields) {
+    private static Optional<Duration> duration(String field, String text, FieldValidator fields) {
         if (text.isEmpty()) {
             return Optional.empty();
         }
         try {
-            if (text.length() <= MAX_TEXT) {
+            if (text.length() <= MAX_DURATION_LENGTH) {
                 return Optional.of(GoDuration.parse(Blanks.trim(text)));
             }
-            fields.refuse(field, text, NO_DURATION);
+            fields.reject(field, text, INVALID_DURATION);
         } catch (IllegalArgumentException | ArithmeticException e) {
-            fields.refuse(field, text, NO_DURATION);
+            fields.reject(field, text, INVALID_DURATION);
         }
         return Optional.empty();
     }

@@ -57,7 +57,7 @@ class BgpConfigVectorsTest {
     }
 
     @Test
-    void speakers() throws IOException {
+    void speakersAcceptAndRejectTheSameObjectsAsMetalLb() throws IOException {
         List<Case> cases = cases();
         List<Map<String, String>> anyNodes =
                 cases.stream().flatMap(one -> one.nodes().stream()).distinct().toList();
@@ -65,7 +65,7 @@ class BgpConfigVectorsTest {
     }
 
     @Test
-    void webhooks() throws IOException {
+    void webhooksRejectTheSameObjectsAsMetalLb() throws IOException {
         assertAll(cases().stream().map(one -> () -> checkWebhooks(one)));
     }
 

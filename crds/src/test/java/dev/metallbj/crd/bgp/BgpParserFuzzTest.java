@@ -37,23 +37,23 @@ class BgpParserFuzzTest {
     private final Random random = new Random(SEED);
 
     @Test
-    void nothingThrowsNoPasswordShowsAndOthersStayInForce() {
-        BgpCluster cluster = new BgpCluster();
+    void malformedObjectsNeverThrowLeakPasswordsOrAffectOtherPeers() {
+        ParserFixture cluster = new ParserFixture();
         cluster.apply(BGPPeer.class, "good", "{myASN: 1, peerASN: 2, peerAddress: 192.0.2.1}");
         Peer good = cluster.parse().config().peers().getFirst();
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < INPUTS; i++) {
             int kind = random.nextInt(KINDS.size());
             JsonNode spec = mutated(SPECS.get(kind));
             String json = "{\"metadata\": {\"name\": \"x\"}, \"spec\": " + spec + "}";
-            cluster.put(BgpCluster.SERIALIZATION.unmarshal(json, KINDS.get(kind)));
+            cluster.put(ParserFixture.SERIALIZATION.unmarshal(json, KINDS.get(kind)));
             ParsedBgp parsed = cluster.parse();
             assertTrue(parsed.config().peers().contains(good), json);
             assertFalse(parsed.toString().contains(PASSWORD), json);
             assertEquals(parsed, cluster.parse(), json);
-            refused += parsed.problems().isEmpty() ? 0 : 1;
+            rejected += parsed.problems().isEmpty() ? 0 : 1;
         }
-        assertTrue(refused > 0 && refused < INPUTS, refused + " refused");
+        assertTrue(rejected > 0 && rejected < INPUTS, rejected + " refused");
     }
 
     private JsonNode mutated(JsonNode json) {
@@ -83,7 +83,7 @@ class BgpParserFuzzTest {
     }
 
     private static JsonNode yaml(String list) {
-        return BgpCluster.SERIALIZATION
+        return ParserFixture.SERIALIZATION
                 .unmarshal("list:\n" + list.indent(2), JsonNode.class)
                 .get("list");
     }

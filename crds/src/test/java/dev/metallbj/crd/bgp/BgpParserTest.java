@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is in force while objects are wrong, and what is said about them. */
 class BgpParserTest {
-    private final BgpCluster cluster = new BgpCluster();
+    private final ParserFixture cluster = new ParserFixture();
 
     @Test
-    void everyFieldOfAPeerArrives() {
+    void everyFieldOfAPeerIsParsed() {
         cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 50, transmitInterval: 60, passiveMode: true}");
         cluster.apply(BGPPeer.class, "a", """
     {myASN: 64500, localASN: 4200000000, dynamicASN: external, interface: eth1, peerPort: 1179, sourceAddress: "fe80::1", vrf: red,
@@ -41,7 +41,7 @@ class BgpParserTest {
                         false,
                         true,
                         false)),
-                inForce().peers());
+                effective().peers());
     }
 
     @ParameterizedTest
@@ -61,74 +61,74 @@ class BgpParserTest {
     bfdProfile: fast         | spec.bfdProfile "fast" is not a valid BFDProfile
     vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not a valid network device name
     """)
-    void aBadPeerKeepsItsLastGoodFormUntilItIsDeleted(String field, String problem) {
+    void anInvalidPeerKeepsItsLastValidVersionUntilItIsDeleted(String field, String problem) {
         peer("a", 1, "holdTime: 9s");
-        Peer good = inForce().peers().getFirst();
+        Peer good = effective().peers().getFirst();
         peer("a", 1, field);
         peer("b", 2, "");
-        List<Peer> peers = inForce("BGPPeer a: " + problem).peers();
+        List<Peer> peers = effective("BGPPeer a: " + problem).peers();
         assertEquals(List.of("a", "b"), peers.stream().map(Peer::name).toList());
         assertEquals(good, peers.getFirst());
         cluster.delete("BGPPeer a");
-        assertEquals(List.of(peers.getLast()), inForce().peers());
+        assertEquals(List.of(peers.getLast()), effective().peers());
     }
 
     @Test
-    void onlyTheNodesConcernedWaitForASecret() {
+    void aMissingSecretAffectsOnlyTheSelectedNodes() {
         peer("a", 1, "passwordSecret: {name: key}, nodeSelectors: [{matchLabels: {rack: b}}]");
-        assertEquals(BgpConfig.EMPTY, inForce());
+        assertEquals(BgpConfig.EMPTY, effective());
         cluster.nodeLabels.put("rack", "b");
-        assertEquals(BgpConfig.EMPTY, inForce("BGPPeer a: spec.passwordSecret.name \"key\" is not a Secret"));
+        assertEquals(BgpConfig.EMPTY, effective("BGPPeer a: spec.passwordSecret.name \"key\" is not a Secret"));
         cluster.secrets.put("key", new BgpObjects.PasswordSecret("kubernetes.io/basic-auth", Optional.of("hunter2")));
-        assertEquals("hunter2", inForce().peers().getFirst().transport().password());
+        assertEquals("hunter2", effective().peers().getFirst().transport().password());
     }
 
     @Test
-    void aBadProfileKeepsItsLastGoodForm() {
+    void anInvalidProfileKeepsItsLastValidVersion() {
         peer("a", 1, "bfdProfile: fast");
         cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 50}");
-        BgpConfig good = inForce();
+        BgpConfig good = effective();
         cluster.apply(BFDProfile.class, "fast", "{receiveInterval: 5}");
-        assertEquals(good, inForce("BFDProfile fast: spec.receiveInterval \"5\" is out of range"));
+        assertEquals(good, effective("BFDProfile fast: spec.receiveInterval \"5\" is out of range"));
     }
 
     @Test
     void aPeerDoesNotTakeTheConnectionOfAnother() {
         peer("a", 1, "");
         peer("b", 2, "");
-        BgpConfig good = inForce();
+        BgpConfig good = effective();
         peer("a", 2, "");
-        assertEquals(good, inForce("BGPPeer a: spec.peerAddress \"192.0.2.2\" is also the router of BGPPeer b"));
+        assertEquals(good, effective("BGPPeer a: spec.peerAddress \"192.0.2.2\" is also the router of BGPPeer b"));
     }
 
     @Test
-    void clashingAdvertisementsBothStay() {
+    void conflictingAdvertisementsBothStayInEffect() {
         cluster.apply(BGPAdvertisement.class, "a", "{localPref: 50}");
         cluster.apply(BGPAdvertisement.class, "b", "{localPref: 200}");
         assertEquals(
                 2,
-                inForce("BGPAdvertisement b: spec.localPref \"200\" differs from 50")
+                effective("BGPAdvertisement b: spec.localPref \"200\" differs from 50")
                         .advertisements()
                         .size());
     }
 
     @Test
-    void noAggregateOutlivesItsPool() {
+    void anAggregateIsDroppedWhenItsPoolShrinks() {
         cluster.apply(BGPAdvertisement.class, "a", "{aggregationLength: 24}");
-        assertEquals(Set.of("main"), inForce().advertisements().getFirst().pools());
+        assertEquals(Set.of("main"), effective().advertisements().getFirst().pools());
         cluster.apply(IPAddressPool.class, "main", "{addresses: [203.0.113.0/28]}");
         assertEquals(
                 Set.of(),
-                inForce("BGPAdvertisement a: spec.aggregationLength \"24\" would announce more")
+                effective("BGPAdvertisement a: spec.aggregationLength \"24\" would announce more")
                         .advertisements()
                         .getFirst()
                         .pools());
     }
 
     @Test
-    void aLimitBesideTheSpecDoesNotAnnounceEverything() {
+    void aFieldOutsideTheSpecInvalidatesTheAdvertisement() {
         cluster.apply(BGPAdvertisement.class, "a", "\nipAddressPools: [other]");
-        assertEquals(BgpConfig.EMPTY, inForce("BGPAdvertisement a: ipAddressPools is not a known field; indent"));
+        assertEquals(BgpConfig.EMPTY, effective("BGPAdvertisement a: ipAddressPools is not a known field; indent"));
     }
 
     @Test
@@ -137,12 +137,12 @@ class BgpParserTest {
         cluster.apply(BGPAdvertisement.class, "a", "{communities: ['large:1:2:3', no-export, blackhole]}");
         assertEquals(
                 "[64500:666, 65535:65281, large:1:2:3]",
-                inForce().advertisements().getFirst().communities().toString());
+                effective().advertisements().getFirst().communities().toString());
     }
 
     @Test
-    void aStatusOfAnyShapeIsRead() {
-        ServiceBGPStatus read = BgpCluster.SERIALIZATION.unmarshal(
+    void aMalformedStatusIsReadLeniently() {
+        ServiceBGPStatus read = ParserFixture.SERIALIZATION.unmarshal(
                 "status: {node: a, serviceName: [], peers: 1}", ServiceBGPStatus.class);
         assertEquals(new ServiceBGPStatus.Status("a", "", "", List.of()), read.getStatus());
     }
@@ -153,7 +153,7 @@ class BgpParserTest {
     }
 
     /** The configuration, which has just the problems that begin with these words. */
-    private BgpConfig inForce(String... problems) {
+    private BgpConfig effective(String... problems) {
         ParsedBgp parsed = cluster.parse();
         assertEquals(problems.length, parsed.problems().size(), parsed::toString);
         for (int i = 0; i < problems.length; i++) {

@@ -70,6 +70,6 @@ class BgpReviewTest {
     }
 
     private static <T> T resource(Class<T> kind, String name, String spec) {
-        return BgpCluster.SERIALIZATION.unmarshal("metadata: {name: " + name + "}\nspec: {" + spec + "}", kind);
+        return ParserFixture.SERIALIZATION.unmarshal("metadata: {name: " + name + "}\nspec: {" + spec + "}", kind);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BgpValidationTest {
     private static final String PEER = "myASN: 64496, peerASN: 64497, peerAddress: 203.0.113.1";
 
-    private final BgpCluster cluster = new BgpCluster();
+    private final ParserFixture cluster = new ParserFixture();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -53,7 +53,7 @@ class BgpValidationTest {
             password: abc, passwordSecret: {name: md5}    | passwordSecret.name
             nodeSelectors: [{}, {}]                       | nodeSelectors[1]
             """)
-    void invalidPeerFields(String more, String field) {
+    void invalidPeerFieldsAreRejected(String more, String field) {
         peer("tor", more);
         assertProblems("BGPPeer tor spec." + field);
     }
@@ -166,7 +166,7 @@ class BgpValidationTest {
         "detectMultiplier, 2, 255",
         "minimumTtl, 1, 254"
     })
-    void bfdProfileRanges(String field, int min, int max) {
+    void bfdProfileValuesMustBeInRange(String field, int min, int max) {
         for (int value : new int[] {min, max}) {
             cluster.apply(BFDProfile.class, "bfd", "{" + field + ": " + value + "}");
             assertProblems();
@@ -208,7 +208,7 @@ class BgpValidationTest {
             communities: ["large:1:4294967296:3"]               | communities[0]
             communities: [undefined]                            | communities[0]
             """)
-    void invalidAdvertisementFields(String spec, String field) {
+    void invalidAdvertisementFieldsAreRejected(String spec, String field) {
         cluster.apply(IPAddressPool.class, "six", "{addresses: ['2001:db8:6::/112']}");
         advertisement("edge", spec);
         assertProblems("BGPAdvertisement edge spec." + field);
@@ -232,7 +232,7 @@ class BgpValidationTest {
             ipAddressPools: [main], ipAddressPoolSelectors: [{matchLabels: {zone: dmz}}]        | [dmz, main]
             """)
     void anAdvertisementCoversTheUnionOfNamedAndSelectedPools(String spec, String pools) {
-        cluster.put(BgpCluster.SERIALIZATION.unmarshal(
+        cluster.put(ParserFixture.SERIALIZATION.unmarshal(
                 "metadata: {name: dmz, labels: {zone: dmz}}\nspec: {addresses: [192.0.2.0/25]}", IPAddressPool.class));
         advertisement("edge", spec);
         Advertisement parsed = assertProblems().config().advertisements().getFirst();

@@ -32,9 +32,9 @@ public final class ExaBgp extends Router {
         Set<ReceivedRoute> routes = Set.of();
         String text = read(folder().resolve("received.json"));
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
-            JsonNode neighbour = json(line).path("neighbor");
-            JsonNode update = neighbour.at("/message/update");
-            if (neighbour.path("state").asText().equals("down")
+            JsonNode neighbor = json(line).path("neighbor");
+            JsonNode update = neighbor.at("/message/update");
+            if (neighbor.path("state").asText().equals("down")
                     || update.path("withdraw").findValuesAsText("nlri").contains(prefix)) {
                 routes = Set.of();
             }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /** FRR with zebra, which puts the routes into the kernel, and with BFD. */
 public final class Frr extends Router {
     /** Its daemons leave folders there when they are killed; the mount is theirs alone. */
-    private static final String PRIVATELY = "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
+    private static final String PRIVATE_TMP_SCRIPT =
+            "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
 
     public Frr(Lab lab, Host host) {
         this(lab.processes(), host);
@@ -32,7 +33,7 @@ public final class Frr extends Router {
     }
 
     private void launch(String name, String configuration, String... more) {
-        List<String> argv = new ArrayList<>(List.of("sh", "-c", PRIVATELY, name, "/usr/lib/frr/" + name));
+        List<String> argv = new ArrayList<>(List.of("sh", "-c", PRIVATE_TMP_SCRIPT, name, "/usr/lib/frr/" + name));
         argv.addAll(List.of("-u", "root", "-g", "frrvty", "-P", "0", "--log", "stdout"));
         argv.addAll(List.of("-f", write(name + ".conf", configuration), "-i", file(name + ".pid")));
         argv.addAll(List.of("-z", file("zserv.api"), "--vty_socket", folder().toString()));

@@ -32,9 +32,9 @@ public final class RoutedClient {
     /** So many that a node of three gets none once in a billion times. */
     private static final int FLOWS = 54;
 
-    private static final Duration ROUND = Duration.ofMillis(20);
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
-    private static final int MOST_ROUNDS = 15_000;
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(20);
+    private static final Duration FINAL_REPLY_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_ROUNDS = 15_000;
 
     /**
      * What the flows have seen.
@@ -84,8 +84,8 @@ public final class RoutedClient {
             flows.forEach(Flow::send);
             CompletableFuture<Void> sending = CompletableFuture.runAsync(
                     () -> {
-                        for (int i = 0; i < MOST_ROUNDS && !done.get(); i++) {
-                            Await.pause(ROUND);
+                        for (int i = 0; i < MAX_ROUNDS && !done.get(); i++) {
+                            Await.pause(SEND_INTERVAL);
                             flows.forEach(Flow::receive);
                             flows.forEach(Flow::send);
                         }
@@ -97,9 +97,9 @@ public final class RoutedClient {
                 done.set(true);
             }
             sending.join();
-            Await.until(LAST_ANSWERS, () -> {
+            Await.until(FINAL_REPLY_TIMEOUT, () -> {
                 flows.forEach(Flow::receive);
-                return flows.stream().allMatch(flow -> flow.answered.get(flow.sentAt.size() - 1));
+                return flows.stream().allMatch(flow -> flow.replied.get(flow.sentAt.size() - 1));
             });
             return sum(flows);
         } finally {
@@ -117,7 +117,7 @@ public final class RoutedClient {
                 sent,
                 sent
                         - flows.stream()
-                                .mapToInt(flow -> flow.answered.cardinality())
+                                .mapToInt(flow -> flow.replied.cardinality())
                                 .sum(),
                 Duration.ofNanos(flows.stream().mapToLong(Flow::outage).max().orElseThrow()),
                 (int) flows.stream().filter(flow -> flow.nodes.size() > 1).count(),
@@ -126,7 +126,7 @@ public final class RoutedClient {
 
     private static final class Flow {
         final List<Long> sentAt = new ArrayList<>();
-        final BitSet answered = new BitSet();
+        final BitSet replied = new BitSet();
         final LinkedHashSet<String> nodes = new LinkedHashSet<>();
         private final ByteBuffer buffer = ByteBuffer.allocate(128);
         private final InetSocketAddress target;
@@ -157,7 +157,7 @@ public final class RoutedClient {
                 while (channel.receive(buffer.clear()) != null) {
                     String[] words = UTF_8.decode(buffer.flip()).toString().split(" ");
                     nodes.addLast(words[0]);
-                    answered.set(Integer.parseInt(words[1]));
+                    replied.set(Integer.parseInt(words[1]));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -166,8 +166,8 @@ public final class RoutedClient {
 
         long outage() {
             long longest = 0;
-            for (int i = answered.nextClearBit(0); i < sentAt.size(); i = answered.nextClearBit(i + 1)) {
-                longest = Math.max(longest, sentAt.get(i) - sentAt.get(Math.max(0, answered.previousSetBit(i))));
+            for (int i = replied.nextClearBit(0); i < sentAt.size(); i = replied.nextClearBit(i + 1)) {
+                longest = Math.max(longest, sentAt.get(i) - sentAt.get(Math.max(0, replied.previousSetBit(i))));
             }
             return longest;
         }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** A routing daemon on a machine of its own, by default in AS 64513 for nodes in AS 64512 ({@code lab/routers}). Ends with the lab. */
 public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Processes processes;
@@ -101,7 +101,7 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     final void await(BooleanSupplier isUp) {
         Await.require(
                 Duration.ofMillis(50),
-                PATIENCE,
+                START_TIMEOUT,
                 isUp,
                 () -> this + " does not start:\n" + daemons.getLast().logTail(20));
     }

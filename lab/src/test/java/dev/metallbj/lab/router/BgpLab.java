@@ -24,7 +24,7 @@ final class BgpLab implements AutoCloseable {
     static final String PREFIX = BgpManifests.IP + "/32";
     static final String PREFIX_V6 = "2001:db8:100::53/128";
     static final String ONLY_NODE_A = "nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-a}}]";
-    static final Duration PATIENCE = Duration.ofSeconds(45);
+    static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     final Lab lab;
     final BgpManifests objects;
@@ -37,11 +37,11 @@ final class BgpLab implements AutoCloseable {
         objects = new BgpManifests(lab);
     }
 
-    void startPrograms() {
+    void startComponents() {
         lab.startController();
         lab.nodes().forEach(this::startSpeaker);
         objects.dns("Cluster");
-        speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE.multipliedBy(2)));
+        speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT.multipliedBy(2)));
     }
 
     Program startSpeaker(Node node, String... flags) {
@@ -95,7 +95,7 @@ final class BgpLab implements AutoCloseable {
 
     private <T> void await(String expected, Supplier<T> seen, Predicate<T> holds) {
         assertTrue(
-                Await.every(Duration.ofMillis(100), PATIENCE, () -> holds.test(seen.get())),
+                Await.every(Duration.ofMillis(100), TIMEOUT, () -> holds.test(seen.get())),
                 () -> "expected " + expected + ", seen " + seen.get() + "\n"
                         + speaker(lab.nodes().getFirst()).process().logTail(8));
     }

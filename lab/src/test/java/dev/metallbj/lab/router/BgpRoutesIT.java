@@ -48,16 +48,16 @@ class BgpRoutesIT {
         bird = new Bird(bgp.lab, bgp.host("bird"));
         routers = List.of(frr, bird, new GoBgp(bgp.lab, bgp.host("gobgp")), new ExaBgp(bgp.lab, bgp.host("exabgp")));
         routers.forEach(Router::start);
-        bgp.startPrograms();
+        bgp.startComponents();
     }
 
     @Test
     @Order(1)
-    void withoutAPeerNothingOfBgpIsThere() {
-        assertNothingOfBgp();
+    void noBgpClassOrThreadExistsWithoutAPeer() {
+        assertBgpIsNotLoaded();
     }
 
-    private void assertNothingOfBgp() {
+    private void assertBgpIsNotLoaded() {
         assertEquals(
                 List.of(),
                 jcmd("VM.class_hierarchy")
@@ -81,7 +81,7 @@ class BgpRoutesIT {
 
     @Test
     @Order(3)
-    void statusesEventsAndMetricsTellOfIt() {
+    void statusesEventsAndMetricsReportTheSessions() {
         bgp.await(List.of("[bird, exabgp, frr, gobgp]"), () -> bgp.statuses("ServiceBGPStatus", "peers"));
         bgp.await(Collections.nCopies(4, "Established"), () -> bgp.statuses("BGPSessionState", "bgpStatus"));
         bgp.awaitText("SessionUp", () -> bgp.events("frr"));
@@ -100,7 +100,7 @@ class BgpRoutesIT {
 
     @Test
     @Order(4)
-    void anAggregateTakesThePlaceOfTheAddress() {
+    void anAggregateReplacesTheHostRoute() {
         bgp.objects.apply("BGPAdvertisement", "dns", "aggregationLength: 28");
         awaitEverywhere("192.0.2.48/28", plain());
         awaitEverywhere(PREFIX, Set.of());
@@ -110,7 +110,7 @@ class BgpRoutesIT {
 
     @Test
     @Order(5)
-    void routesGoWithTheLastEndpointAndComeBack() {
+    void routesAreWithdrawnWhileNoEndpointIsReady() {
         bgp.lab.endpoints().set("default", "dns", List.of(ServiceEndpoint.notReady(node)));
         awaitEverywhere(PREFIX, Set.of());
         awaitEverywhere(PREFIX_V6, Set.of());
@@ -121,7 +121,7 @@ class BgpRoutesIT {
 
     @Test
     @Order(6)
-    void aRouteRefreshIsAnswered() {
+    void aRouteRefreshResendsTheRoutes() {
         IntSupplier updates = () -> frr.show("bgp neighbors " + node.addresses().v4())
                 .findPath("updatesRecv")
                 .asInt();
@@ -132,7 +132,7 @@ class BgpRoutesIT {
 
     @Test
     @Order(7)
-    void layer2AnnouncesTheSameAddressBesideIt() {
+    void layer2AndBgpCanAnnounceTheSameIp() {
         assertEquals(List.of(), bgp.lab.client().arp(BgpManifests.IP));
         bgp.objects.apply("L2Advertisement", "dns", "");
         bgp.await(1, () -> bgp.lab.client().arp(BgpManifests.IP).size());
@@ -141,13 +141,13 @@ class BgpRoutesIT {
 
     @Test
     @Order(8)
-    void aSpeakerSaysThatItStopsAndTheFlagKeepsBgpOff() {
+    void aStoppingSpeakerNotifiesTheRouterAndTheFlagDisablesBgp() {
         assertEquals(0, bgp.speaker(node).stop());
         awaitEverywhere(PREFIX, Set.of());
         // Here, without BFD: its end may reach the router first, and end the session with the NOTIFICATION unread.
         bgp.awaitText("the speaker is stopping", () -> bird.birdc("show protocols all node_a"));
-        bgp.startSpeaker(node, "--bgp=false").awaitReady(BgpLab.PATIENCE);
-        assertNothingOfBgp();
+        bgp.startSpeaker(node, "--bgp=false").awaitReady(BgpLab.TIMEOUT);
+        assertBgpIsNotLoaded();
     }
 
     private Set<ReceivedRoute> plain() {

@@ -46,7 +46,7 @@ class BgpSessionsIT {
         bgp = new BgpLab(Lab.withSharedApiServer().nodes(2).withoutGossip());
         node = bgp.lab.node("node-a");
         bgp.objects.apply("BFDProfile", "patient", "receiveInterval: 1000, detectMultiplier: 30");
-        bgp.startPrograms();
+        bgp.startComponents();
     }
 
     @BeforeEach
@@ -55,14 +55,14 @@ class BgpSessionsIT {
     }
 
     @AfterEach
-    void nothingIsLeftOfAPeerThatIsDeleted() {
+    void deletePeerAndAwaitRemovalOfItsMetrics() {
         bgp.objects.delete("BGPPeer", frr.toString());
         bgp.await(false, () -> bgp.speaker(node).metrics().text().contains("peer="));
         frr.kill();
     }
 
     @Test
-    void internalOverIpv6WithFourOctetsAndALocalPreference() {
+    void ibgpOverIpv6CarriesAFourOctetAsnAndALocalPreference() {
         frr.start(text -> text.replaceAll("6451[23]", "4200000001")
                         .replace(node.addresses().v4(), node.addresses().v6())
                 + " neighbor nodes password s3cret\n");
@@ -79,7 +79,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void localAsnSourceAddressRouterIdAndADevice() {
+    void aSessionUsesTheLocalAsnSourceAddressRouterIdAndDevice() {
         frr.start(
                 text -> text.replace(node.addresses().v4(), "198.51.100.91") + " neighbor nodes ttl-security hops 1\n");
         peer(
@@ -96,7 +96,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void unnumbered() {
+    void anUnnumberedSessionCarriesBothFamiliesWithBfd() {
         node.host()
                 .namespace()
                 .ipBatch(List.of(
@@ -112,7 +112,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void aRouterTwoHopsAway() {
+    void aRouterTwoHopsAwayGetsRoutesAndMultiHopBfd() {
         Host between = bgp.host("between");
         between.namespace().sysctl("ipv4/ip_forward", "1");
         between.namespace()
@@ -253,7 +253,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void eachObstacleIsNamedWithWhatToChange() {
+    void eachConnectionFailureIsReportedWithAFix() {
         peer("myASN: 64512, peerASN: 65001, peerAddress: " + frr.address());
         awaitEvent("connection to " + frr.address() + ":179 refused");
         frr.start();
@@ -271,7 +271,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void moreThanTheRouterTakesAndItsRestart() {
+    void aPrefixLimitIsReportedAndTheSessionRecoversAfterARouterRestart() {
         Bird bird = new Bird(bgp.lab, frr.host());
         bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
         bgp.objects.peer(frr, ONLY_NODE_A);
@@ -287,7 +287,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void theSessionOfAnotherProgramIsLeftAlone() {
+    void theSessionOfAnotherDaemonIsNotDisrupted() {
         frr.start();
         Bird other = new Bird(bgp.lab, node.host());
         other.start(_ -> "router id ROUTER_ID; protocol device {} protocol bgp { local as 64512; neighbor "
@@ -301,9 +301,9 @@ class BgpSessionsIT {
     }
 
     @Test
-    void whatIsMissingMakesJustItsNodeInvalidUntilItIsThere() {
+    void aMissingReferenceInvalidatesOnlyTheSelectedNodeUntilItIsCreated() {
         frr.start();
-        for (int madeAnew = 0; madeAnew < 2; madeAnew++) {
+        for (int round = 0; round < 2; round++) {
             bgp.objects.secret("late", "Opaque", "''");
             bgp.objects.peer(frr, ONLY_NODE_A);
             bgp.objects.apply(

@@ -36,7 +36,7 @@ class BgpTrafficIT {
     private static final Set<String> OTHERS = Set.of("node-b", "node-c");
 
     /** Long, because the machine is shared; {@code make bench} has the short ones. */
-    private static final Duration DETECTION = Duration.ofSeconds(3);
+    private static final Duration BFD_DETECTION_TIME = Duration.ofSeconds(3);
 
     @AutoClose
     private BgpLab bgp;
@@ -57,7 +57,7 @@ class BgpTrafficIT {
         bird.start();
         bgp.objects.apply("BFDProfile", "bfd", "receiveInterval: 1000, transmitInterval: 300, detectMultiplier: 10");
         List.of(frr, bird).forEach(router -> bgp.objects.peer(router, "bfdProfile: bfd, enableGracefulRestart: true"));
-        bgp.startPrograms();
+        bgp.startComponents();
     }
 
     @BeforeEach
@@ -80,14 +80,14 @@ class BgpTrafficIT {
 
     @Test
     @Order(2)
-    void nothingMovesWhileASpeakerIsReplaced() {
+    void noFlowMovesWhileASpeakerIsReplaced() {
         during(() -> {
                     node.endSpeakerPod(bgp.lab.namespace());
                     Await.pause(Duration.ofSeconds(1)); // as long as a kubelet takes
                     assertEquals(0, bgp.speaker(node).stop());
-                    Await.pause(DETECTION.plusSeconds(1));
+                    Await.pause(BFD_DETECTION_TIME.plusSeconds(1));
                     Program next = bgp.startSpeaker(node);
-                    next.awaitReady(BgpLab.PATIENCE);
+                    next.awaitReady(BgpLab.TIMEOUT);
                     for (Router router : List.of(frr, bird)) {
                         bgp.awaitText(
                                 "metallb_bfd_session_up{peer=\"" + router.address() + "\"} 1",
@@ -103,7 +103,7 @@ class BgpTrafficIT {
 
     @Test
     @Order(3)
-    void bfdFindsADeadNodeLongBeforeTheHoldTime() {
+    void bfdDetectsAFailedNodeLongBeforeTheHoldTime() {
         during(() -> {
                     node.host().unplug();
                     List.of(frr, bird)
@@ -111,8 +111,9 @@ class BgpTrafficIT {
                                     2, () -> router.routes(BgpLab.PREFIX).size()));
                 })
                 .forEach(seen -> assertTrue(
-                        seen.lost() > 0 && seen.outage().compareTo(DETECTION.multipliedBy(3)) < 0, seen::toString));
-        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD detected a path failure"), BgpLab.PATIENCE);
+                        seen.lost() > 0 && seen.outage().compareTo(BFD_DETECTION_TIME.multipliedBy(3)) < 0,
+                        seen::toString));
+        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD detected a path failure"), BgpLab.TIMEOUT);
         node.host().plugIn();
     }
 
@@ -150,12 +151,12 @@ class BgpTrafficIT {
                     }
                 })
                 .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
-        bgp.startSpeaker(node).awaitReady(BgpLab.PATIENCE);
+        bgp.startSpeaker(node).awaitReady(BgpLab.TIMEOUT);
     }
 
     @Test
     @Order(6)
-    void aNodeMayBeSwitchedOffAsSoonAsItsSpeakerHasEnded() {
+    void aNodeCanBePoweredOffAsSoonAsItsSpeakerHasExited() {
         during(() -> {
                     assertEquals(0, bgp.speaker(node).stop());
                     node.host().unplug();

@@ -26,7 +26,7 @@ public final class ClusterRouter {
     public void awaitNodes(String ip, int count) {
         Await.require(
                 Duration.ofMillis(300),
-                BgpLab.PATIENCE,
+                BgpLab.TIMEOUT,
                 () -> frr.routes(ip + "/32").size() == count && frr.bfdSessionsUp() == count,
                 () -> "not " + count + " paths:\n" + frr.vtysh("show bgp summary", "show bfd peers brief"));
     }

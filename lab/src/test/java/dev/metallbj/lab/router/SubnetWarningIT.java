@@ -19,7 +19,7 @@ class SubnetWarningIT {
             Node inside = cluster.lab.node("node-b");
             outside.host().namespace().ip("route", "del", "192.0.2.0/24");
             inside.host().namespace().ip("addr", "add", "192.0.2.1/24", "dev", "eth0");
-            cluster.startPrograms();
+            cluster.startComponents();
             cluster.objects.dns("Local");
             cluster.lab.endpoints().setReady("default", "dns", List.of(outside));
             cluster.objects.apply("L2Advertisement", "dns", "");

@@ -57,13 +57,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class BgpAnnouncer implements ClusterFollower {
     private static final Logger LOG = LoggerFactory.getLogger(BgpAnnouncer.class);
-    private static final int SAID_AT_ONCE = 50;
+    private static final int REPORT_BATCH_SIZE = 50;
 
     /** A rolling update waits no longer than this for a speaker's sessions. */
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(60);
 
     /** Beyond the drain time, for the last messages. */
-    private static final Duration LAST_WORDS = Duration.ofMillis(1_200);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(1_200);
 
     /** The parts of the speaker that BGP shares with layer 2. */
     public record Shared(
@@ -82,8 +82,8 @@ public final class BgpAnnouncer implements ClusterFollower {
     private final BgpCaches caches;
     private final BgpStatuses statuses;
     private final PeerMetrics metrics;
-    private final ServiceLog serviceLog;
-    private final SessionLog sessionLog;
+    private final ServiceReporter serviceReporter;
+    private final SessionReporter sessionReporter;
     private final ConfigurationReporter configurationReporter;
     private final UncarriedFamilyReporter uncarriedFamilies;
     private final SuccessorCheck successorCheck;
@@ -92,7 +92,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     private final RouteTable table = new RouteTable();
     private final Set<String> changedServices = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean configChanged = new AtomicBoolean(true);
-    private final AtomicBoolean turnDue = new AtomicBoolean();
+    private final AtomicBoolean reconcileScheduled = new AtomicBoolean();
 
     private Optional<RouteRules> rules = Optional.empty();
 
@@ -101,7 +101,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     private volatile Optional<SessionLoop> sessions = Optional.empty();
     private volatile boolean usesGracefulRestart;
     private volatile boolean leaving;
-    private volatile long leftBy;
+    private volatile long shutdownDeadline;
 
     /** Nothing is read before {@link #start}. */
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
@@ -111,9 +111,9 @@ public final class BgpAnnouncer implements ClusterFollower {
         caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
         statuses = reports.bgpStatuses();
         metrics = new PeerMetrics(shared.metrics());
-        serviceLog = new ServiceLog(settings.node(), cluster, shared.announced(), statuses, table);
-        sessionLog =
-                new SessionLog(settings.node(), thread, caches, shared.events(), statuses, reports, this::noteStarted);
+        serviceReporter = new ServiceReporter(settings.node(), cluster, shared.announced(), statuses, table);
+        sessionReporter = new SessionReporter(
+                settings.node(), thread, caches, shared.events(), statuses, reports, this::updateReadiness);
         configurationReporter = new ConfigurationReporter(caches, shared.events(), reports);
         uncarriedFamilies = new UncarriedFamilyReporter(settings.node(), cluster, reports);
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
@@ -128,19 +128,19 @@ public final class BgpAnnouncer implements ClusterFollower {
     public void start() {
         cluster.follow(this);
         caches.start();
-        starting.ifPresent(ready -> after(START_LIMIT, ready::holds));
+        starting.ifPresent(ready -> schedule(READINESS_TIMEOUT, ready::holds));
     }
 
     @Override
     public void serviceChanged(String service) {
         changedServices.add(service);
-        wake();
+        scheduleReconcile();
     }
 
     @Override
     public void clusterChanged() {
         configChanged.set(true);
-        wake();
+        scheduleReconcile();
     }
 
     @Override
@@ -161,9 +161,9 @@ public final class BgpAnnouncer implements ClusterFollower {
     public void leave(boolean isReplaced) {
         leaving = true;
         boolean needsCheck = isReplaced && usesGracefulRestart;
-        leftBy = System.nanoTime()
+        shutdownDeadline = System.nanoTime()
                 + settings.drainTime()
-                        .plus(LAST_WORDS)
+                        .plus(CLOSE_TIMEOUT)
                         .plus(needsCheck ? SuccessorCheck.TIMEOUT : Duration.ZERO)
                         .toNanos();
         CompletableFuture<Boolean> keepRoutes =
@@ -174,24 +174,24 @@ public final class BgpAnnouncer implements ClusterFollower {
     /** Waits until the sessions have ended, or should have; returns whether they have. */
     public boolean awaitLeft() throws InterruptedException {
         Optional<SessionLoop> loop = sessions;
-        return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(leftBy - System.nanoTime()));
+        return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(shutdownDeadline - System.nanoTime()));
     }
 
-    private void wake() {
-        if (turnDue.compareAndSet(false, true)) {
+    private void scheduleReconcile() {
+        if (reconcileScheduled.compareAndSet(false, true)) {
             thread.execute(() -> {
-                turnDue.set(false); // before looking: what comes meanwhile is looked at again
+                reconcileScheduled.set(false); // before looking: what comes meanwhile is looked at again
                 try {
-                    turn();
-                } catch (IOException | RuntimeException defect) {
-                    LOG.atError().setCause(defect).log("unexpected failure while computing BGP routes");
+                    reconcile();
+                } catch (IOException | RuntimeException e) {
+                    LOG.atError().setCause(e).log("unexpected failure while computing BGP routes");
                     retryLater();
                 }
             });
         }
     }
 
-    private void turn() throws IOException {
+    private void reconcile() throws IOException {
         if (leaving || !cluster.isConfigRead()) {
             return;
         }
@@ -212,11 +212,11 @@ public final class BgpAnnouncer implements ClusterFollower {
         if (reconfigured || !changes.isEmpty()) {
             send(rules.get(), changes);
         }
-        noteStarted();
-        if (serviceLog.flush(SAID_AT_ONCE)) {
+        updateReadiness();
+        if (serviceReporter.flush(REPORT_BATCH_SIZE)) {
             statuses.begin();
         } else {
-            wake();
+            scheduleReconcile();
         }
     }
 
@@ -250,19 +250,20 @@ public final class BgpAnnouncer implements ClusterFollower {
     /** On whatever node. */
     private static Set<String> advertisedPools(BgpObjects objects, List<Pool> pools) {
         return objects.advertisements().stream()
-                .flatMap(one -> StoredAdvertisement.read(one, pools).pools().stream())
+                .flatMap(advertisement -> StoredAdvertisement.read(advertisement, pools).pools().stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private void decide(RouteRules present, String service, boolean isFirst) {
+    private void decide(RouteRules currentRules, String service, boolean isFirst) {
         Optional<Announce> before = table.get(service);
         Lookup lookup = cluster.service(service);
         RouteDecision decision = switch (lookup) {
-            case Lookup.Present(ServiceView view) -> present.decide(view, before);
+            case Lookup.Present(ServiceView view) -> currentRules.decide(view, before);
             case Lookup.Absent(String reason) -> new Withhold(reason);
         };
         if (decision instanceof Announce announce) {
-            present.uncarriedIp(announce)
+            currentRules
+                    .uncarriedIp(announce)
                     .ifPresentOrElse(
                             ip -> uncarriedFamilies.add(service, announce.pool(), ip),
                             () -> uncarriedFamilies.remove(service));
@@ -274,50 +275,51 @@ public final class BgpAnnouncer implements ClusterFollower {
         }
         boolean isLocal = lookup instanceof Lookup.Present(ServiceView view)
                 && view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL;
-        if (localDelay.holdsBack(
+        if (localDelay.shouldDelay(
                 service, isLocal && !isFirst && before.isEmpty() && decision instanceof Announce, System.nanoTime())) {
-            after(settings.localDelay(), () -> serviceChanged(service));
+            schedule(settings.localDelay(), () -> serviceChanged(service));
             return;
         }
         table.put(service, decision);
-        serviceLog.decided(service, before, decision);
+        serviceReporter.decided(service, before, decision);
     }
 
-    private void send(RouteRules present, Map<Cidr, Route> changes) throws IOException {
-        List<Peer> peers = present.config().peers();
+    private void send(RouteRules currentRules, Map<Cidr, Route> changes) throws IOException {
+        List<Peer> peers = currentRules.config().peers();
         if (sessions.isEmpty() && !peers.isEmpty()) {
-            sessions = Optional.of(new SessionLoop(metrics, sessionLog, BgpAnnouncer::sessionsFailed));
+            sessions = Optional.of(new SessionLoop(metrics, sessionReporter, BgpAnnouncer::haltAfterLoopFailure));
         }
         // After a reboot the speaker may be there before kube-proxy.
-        boolean depreferred = settings.depreferCordoned() && present.node().unschedulable() || !cluster.hasBeenReady();
-        sessions.ifPresent(
-                loop -> loop.apply(new SessionLoop.Plan(peers, changes, depreferred, identifier(present.node()))));
+        boolean depreferred =
+                settings.depreferCordoned() && currentRules.node().unschedulable() || !cluster.hasBeenReady();
+        sessions.ifPresent(loop ->
+                loop.apply(new SessionLoop.Plan(peers, changes, depreferred, defaultRouterId(currentRules.node()))));
         if (peers.isEmpty()) {
             sessions = Optional.empty();
         }
     }
 
     /** Routers must not go on with routes that nobody looks after; the kubelet starts another speaker. */
-    private static void sessionsFailed(Throwable defect) {
-        LOG.atError().setCause(defect).log("unexpected failure in the BGP session loop, stopping");
+    private static void haltAfterLoopFailure(Throwable e) {
+        LOG.atError().setCause(e).log("unexpected failure in the BGP session loop, stopping");
         Runtime.getRuntime().halt(1);
     }
 
     /** Its IPv4 address, or else what MetalLB makes of its name. */
-    private static int identifier(NodeView node) {
+    private static int defaultRouterId(NodeView node) {
         return node.addresses().stream()
                 .filter(IpAddress::isV4)
                 .findFirst()
                 .map(IpAddress::v4Bits)
                 .orElseGet(() -> {
-                    CRC32 sum = new CRC32();
-                    sum.update(node.name().getBytes(UTF_8));
-                    return Integer.reverseBytes((int) Math.max(1, sum.getValue()));
+                    CRC32 checksum = new CRC32();
+                    checksum.update(node.name().getBytes(UTF_8));
+                    return Integer.reverseBytes((int) Math.max(1, checksum.getValue()));
                 });
     }
 
-    private void noteStarted() {
-        if (rules.isPresent() && rules.get().config().peers().stream().allMatch(sessionLog::wasTried)) {
+    private void updateReadiness() {
+        if (rules.isPresent() && rules.get().config().peers().stream().allMatch(sessionReporter::wasAttempted)) {
             starting.ifPresent(Health.Condition::holds);
         }
     }
@@ -325,14 +327,14 @@ public final class BgpAnnouncer implements ClusterFollower {
     private void retryLater() {
         if (!retryDue) {
             retryDue = true;
-            after(BgpCaches.SECRET_PATIENCE, () -> {
+            schedule(BgpCaches.SECRET_SYNC_TIMEOUT, () -> {
                 retryDue = false;
                 clusterChanged();
             });
         }
     }
 
-    private void after(Duration delay, Runnable task) {
+    private void schedule(Duration delay, Runnable task) {
         var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

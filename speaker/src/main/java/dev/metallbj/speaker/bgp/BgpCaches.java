@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** BGP's four kinds, and those Secrets that peers name: the others may be large, and are none of our business. One thread. */
 final class BgpCaches {
     /** After so long a Secret that cannot be read counts as missing, and only its peer waits. */
-    static final Duration SECRET_PATIENCE = Duration.ofSeconds(3);
+    static final Duration SECRET_SYNC_TIMEOUT = Duration.ofSeconds(3);
 
     private record SecretWatch(Informers informers, ObjectCache<Secret> cache, long since) {}
 
@@ -80,7 +80,7 @@ final class BgpCaches {
         watchSecrets(all.stream().flatMap(peer -> peer.secretName().stream()).collect(Collectors.toSet()));
         Map<String, BgpObjects.PasswordSecret> passwords = new HashMap<>();
         for (SecretWatch watch : secrets.values()) {
-            if (!watch.cache().synced() && System.nanoTime() - watch.since() < SECRET_PATIENCE.toNanos()) {
+            if (!watch.cache().synced() && System.nanoTime() - watch.since() < SECRET_SYNC_TIMEOUT.toNanos()) {
                 return Optional.empty();
             }
             watch.cache().forEach(secret -> passwords.put(secret.getMetadata().getName(), password(secret)));
@@ -102,10 +102,11 @@ final class BgpCaches {
     }
 
     private SecretWatch watchSecret(String name) {
-        Informers one = new Informers(client);
-        ObjectCache<Secret> cache = one.add(Selection.one(namespace, name, Secret.class), _ -> onChange.run());
-        one.start(onChange);
-        return new SecretWatch(one, cache, System.nanoTime());
+        Informers secretInformers = new Informers(client);
+        ObjectCache<Secret> cache =
+                secretInformers.add(Selection.one(namespace, name, Secret.class), _ -> onChange.run());
+        secretInformers.start(onChange);
+        return new SecretWatch(secretInformers, cache, System.nanoTime());
     }
 
     private static BgpObjects.PasswordSecret password(Secret secret) {

@@ -73,6 +73,6 @@ final class ConfigurationReporter {
                 REASON,
                 warning.object() + " " + warning.field(),
                 "\"" + warning.value() + "\" " + textAndRemedy[0],
-                SessionLog.capitalize(textAndRemedy[textAndRemedy.length - 1]));
+                SessionReporter.capitalize(textAndRemedy[textAndRemedy.length - 1]));
     }
 }

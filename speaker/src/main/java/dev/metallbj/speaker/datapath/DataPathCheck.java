@@ -10,11 +10,11 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.datapath.judgement.AdvertisedPool;
-import dev.metallbj.speaker.datapath.judgement.DataPathJudge;
+import dev.metallbj.speaker.datapath.judgement.DataPathAnalyzer;
 import dev.metallbj.speaker.datapath.judgement.Finding;
 import dev.metallbj.speaker.datapath.judgement.KernelSettings;
+import dev.metallbj.speaker.datapath.judgement.NetworkSnapshot;
 import dev.metallbj.speaker.datapath.judgement.Risk;
-import dev.metallbj.speaker.datapath.judgement.Situation;
 import dev.metallbj.speaker.datapath.judgement.SubnetCheck;
 import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.link.Link;
@@ -81,12 +81,12 @@ public final class DataPathCheck {
     private static final Logger LOG = LoggerFactory.getLogger(DataPathCheck.class);
     private static final String REASON = "DataPathRisk";
     private static final String OUTSIDE_SUBNET_REASON = "AnnouncedOutsideSubnet";
-    private static final Duration LOOK = Duration.ofSeconds(60);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(60);
     /** Between two glances at whether something has changed; also how long a burst of changes is let pass. */
-    private static final Duration GLANCE = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     /** Findings that are remembered so that they are not said to the Node again; a node has a handful. */
-    private static final int MOST_SAID = 256;
+    private static final int MAX_REPORTED_FINDINGS = 256;
 
     private static final int STACK_BYTES = 192 * 1024;
 
@@ -96,16 +96,16 @@ public final class DataPathCheck {
     private final ServiceWarnings serviceWarnings;
     private final Consumer<List<Finding>> listener;
     private final GaugeFamily gauge;
-    private final KernelFiles files = new KernelFiles(KernelFiles.PROC);
+    private final ProcReader files = new ProcReader(ProcReader.PROC);
     private final Thread thread;
 
-    private final Set<String> saidOnNode = new HashSet<>();
-    private Map<String, Finding> present = Map.of();
-    private NodeNetwork networkSeen = NodeNetwork.NONE;
-    private Config configSeen = Config.EMPTY;
-    private Map<NetworkDigest, String> otherSubnetsSeen = Map.of();
-    private Set<String> announcedSeen = Set.of();
-    private long lookedAt;
+    private final Set<String> reportedOnNode = new HashSet<>();
+    private Map<String, Finding> activeFindings = Map.of();
+    private NodeNetwork lastNetwork = NodeNetwork.NONE;
+    private Config lastConfig = Config.EMPTY;
+    private Map<NetworkDigest, String> lastOtherSubnets = Map.of();
+    private Set<String> lastAnnounced = Set.of();
+    private long checkedAt;
 
     /**
      * Declares {@code metallb_speaker_data_path_risk{kind}}; {@link #start} begins.
@@ -141,41 +141,41 @@ public final class DataPathCheck {
     }
 
     private void run() {
-        lookedAt = System.nanoTime() - LOOK.toNanos();
+        checkedAt = System.nanoTime() - CHECK_INTERVAL.toNanos();
         while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(this, GLANCE.toNanos());
+            LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
             try {
-                lookIfDue(System.nanoTime());
-            } catch (RuntimeException defect) {
-                LOG.atError().setCause(defect).log("the data path could not be checked");
+                checkIfDue(System.nanoTime());
+            } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("the data path could not be checked");
             }
         }
     }
 
-    private void lookIfDue(long now) {
+    private void checkIfDue(long now) {
         NodeNetwork network = sources.network().get();
         Config config = sources.config().get();
         Map<NetworkDigest, String> otherSubnets = otherSubnets(network);
         // In the usual case, all nodes are in the same subnets and the announced Services do not matter.
         Set<String> announced =
                 otherSubnets.isEmpty() ? Set.of() : sources.announced().get();
-        boolean changed = !network.equals(networkSeen)
-                || !config.equals(configSeen)
-                || !otherSubnets.equals(otherSubnetsSeen)
-                || !announced.equals(announcedSeen);
-        if (changed || now - lookedAt >= LOOK.toNanos()) {
-            lookedAt = now;
-            networkSeen = network;
-            configSeen = config;
-            otherSubnetsSeen = otherSubnets;
-            announcedSeen = Set.copyOf(announced);
-            Situation situation = situation(network, config);
-            List<Finding> findings = new ArrayList<>(DataPathJudge.judge(situation));
+        boolean changed = !network.equals(lastNetwork)
+                || !config.equals(lastConfig)
+                || !otherSubnets.equals(lastOtherSubnets)
+                || !announced.equals(lastAnnounced);
+        if (changed || now - checkedAt >= CHECK_INTERVAL.toNanos()) {
+            checkedAt = now;
+            lastNetwork = network;
+            lastConfig = config;
+            lastOtherSubnets = otherSubnets;
+            lastAnnounced = Set.copyOf(announced);
+            NetworkSnapshot snapshot = snapshot(network, config);
+            List<Finding> findings = new ArrayList<>(DataPathAnalyzer.analyze(snapshot));
             findings.addAll(SubnetCheck.check(
                     node,
-                    announcedSeen.stream().collect(Collectors.toMap(service -> service, sources.serviceIps())),
+                    lastAnnounced.stream().collect(Collectors.toMap(service -> service, sources.serviceIps())),
                     otherSubnets,
-                    situation.routes()));
+                    snapshot.routes()));
             report(findings);
         }
     }
@@ -201,7 +201,7 @@ public final class DataPathCheck {
         return subnets;
     }
 
-    private Situation situation(NodeNetwork network, Config config) {
+    private NetworkSnapshot snapshot(NodeNetwork network, Config config) {
         List<Link> links = new ArrayList<>();
         Map<String, KernelSettings> settings = new HashMap<>();
         for (Link link : network.links().all()) {
@@ -215,7 +215,7 @@ public final class DataPathCheck {
         for (Pool pool : config.pools()) {
             pools.add(new AdvertisedPool(pool, interfaces(config.advertisementsOf(pool.name()), labels)));
         }
-        return new Situation(links, network.addresses(), settings, files.routes(), pools);
+        return new NetworkSnapshot(links, network.addresses(), settings, files.routes(), pools);
     }
 
     private Map<String, String> ownLabels() {
@@ -245,11 +245,11 @@ public final class DataPathCheck {
         for (Finding finding : findings) {
             now.put(finding.key(), finding);
             risks.add(finding.risk());
-            if (!present.containsKey(finding.key())) {
-                appeared(finding);
+            if (!activeFindings.containsKey(finding.key())) {
+                reportNew(finding);
             }
         }
-        for (Finding before : present.values()) {
+        for (Finding before : activeFindings.values()) {
             if (!now.containsKey(before.key())) {
                 LOG.atInfo()
                         .addKeyValue("event", "dataPathRiskGone")
@@ -261,24 +261,24 @@ public final class DataPathCheck {
         for (Risk risk : Risk.values()) {
             gauge.set(risks.contains(risk) ? 1 : 0, risk.label());
         }
-        if (!now.equals(present)) {
+        if (!now.equals(activeFindings)) {
             listener.accept(findings);
         }
-        present = now;
+        activeFindings = now;
     }
 
-    private void appeared(Finding finding) {
+    private void reportNew(Finding finding) {
         (finding.risk().isWarning() ? LOG.atWarn() : LOG.atInfo())
                 .addKeyValue("event", "dataPathRisk")
                 .addKeyValue("kind", finding.risk().label())
                 .addKeyValue("subject", finding.subject())
                 .log(finding.message());
-        if (saidOnNode.size() >= MOST_SAID) {
-            saidOnNode.clear();
+        if (reportedOnNode.size() >= MAX_REPORTED_FINDINGS) {
+            reportedOnNode.clear();
         }
         if (finding.risk() == Risk.OUTSIDE_SUBNET) {
             serviceWarnings.warn(finding.subject(), OUTSIDE_SUBNET_REASON, finding.message());
-        } else if (finding.risk().isWarning() && saidOnNode.add(finding.key())) {
+        } else if (finding.risk().isWarning() && reportedOnNode.add(finding.key())) {
             warnings.warn(REASON, finding.message());
         }
     }

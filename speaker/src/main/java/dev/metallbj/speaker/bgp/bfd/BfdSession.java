@@ -14,11 +14,11 @@ import java.util.function.DoubleSupplier;
  */
 public final class BfdSession {
     private static final long NEVER = Long.MAX_VALUE;
-    private static final long SLOW_MICROS = 1_000_000;
+    private static final long DOWN_INTERVAL_MICROS = 1_000_000;
     private static final int DETECTION_TIME_EXPIRED = 1;
-    private static final int NEIGHBOUR_SIGNALLED_DOWN = 3;
+    private static final int NEIGHBOR_SIGNALED_DOWN = 3;
     private static final int ADMINISTRATIVELY_DOWN = 7;
-    private static final ControlPacket NOTHING_HEARD = new ControlPacket(State.DOWN, 0, 0, 0, 0, 0, 0, 1);
+    private static final ControlPacket NO_PACKET = new ControlPacket(State.DOWN, 0, 0, 0, 0, 0, 0, 1);
 
     /** In microseconds. */
     private record Intervals(long transmit, long receive) {}
@@ -27,7 +27,7 @@ public final class BfdSession {
     private final DoubleSupplier random;
     private BfdProfile profile;
     private State state = State.DOWN;
-    private ControlPacket remote = NOTHING_HEARD;
+    private ControlPacket remote = NO_PACKET;
     private int diagnostic;
     private long slowMicros;
 
@@ -35,10 +35,10 @@ public final class BfdSession {
     private Intervals offered;
 
     private Intervals confirmed;
-    private boolean owesFinal;
-    private boolean hasNews = true;
+    private boolean finalPending;
+    private boolean sendImmediately = true;
     private long listenUntil;
-    private long heardAt;
+    private long receivedAt;
     private long sentAt;
     private double jitter = 1;
     private int failures;
@@ -56,7 +56,7 @@ public final class BfdSession {
         this.random = random;
         this.offered = wanted();
         this.confirmed = offered;
-        this.listenUntil = mayResume ? now + 3000 * Math.max(SLOW_MICROS, offered.receive()) : now;
+        this.listenUntil = mayResume ? now + 3000 * Math.max(DOWN_INTERVAL_MICROS, offered.receive()) : now;
     }
 
     public boolean isUp() {
@@ -69,7 +69,7 @@ public final class BfdSession {
     }
 
     /** Whether the router has confirmed the intervals that are wanted. */
-    public boolean isSettled() {
+    public boolean hasConfirmedIntervals() {
         return !isUp() || confirmed.equals(wanted());
     }
 
@@ -89,14 +89,15 @@ public final class BfdSession {
 
     /** Section 6.8.6. */
     public void received(ControlPacket packet, long now) {
-        if (packet.yours() != 0 && packet.yours() != discriminator || state == State.ADMIN_DOWN) {
+        if (packet.yourDiscriminator() != 0 && packet.yourDiscriminator() != discriminator
+                || state == State.ADMIN_DOWN) {
             return;
         }
         boolean resumes = now < listenUntil && packet.state() == State.UP;
         listenUntil = Long.MIN_VALUE;
         remote = packet;
-        heardAt = now;
-        owesFinal |= packet.has(ControlPacket.POLL);
+        receivedAt = now;
+        finalPending |= packet.has(ControlPacket.POLL);
         if (packet.has(ControlPacket.FINAL)) {
             confirmed = offered;
         }
@@ -106,16 +107,16 @@ public final class BfdSession {
             confirmed = offered;
             enter(State.UP, 0);
         } else {
-            follow(packet.state());
+            applyRemoteState(packet.state());
         }
     }
 
-    private void follow(State theirs) {
+    private void applyRemoteState(State theirs) {
         if (theirs == State.ADMIN_DOWN && state != State.DOWN) {
-            enter(State.DOWN, NEIGHBOUR_SIGNALLED_DOWN);
+            enter(State.DOWN, NEIGHBOR_SIGNALED_DOWN);
         } else if (theirs == State.DOWN && state == State.UP) {
             failures++;
-            enter(State.DOWN, NEIGHBOUR_SIGNALLED_DOWN);
+            enter(State.DOWN, NEIGHBOR_SIGNALED_DOWN);
         } else if (theirs == State.DOWN && state == State.DOWN) {
             enter(State.INIT, diagnostic);
         } else if (theirs == State.INIT && state != State.UP || theirs == State.UP && state == State.INIT) {
@@ -126,7 +127,7 @@ public final class BfdSession {
     /** What time alone brings, and the packet to send now. Whatever has arrived must have been {@link #received} before. */
     public Optional<ControlPacket> tick(long now) {
         if (now >= expiresAt()) {
-            remote = NOTHING_HEARD;
+            remote = NO_PACKET;
             failures += isUp() ? 1 : 0;
             if (state == State.UP || state == State.INIT) {
                 enter(State.DOWN, DETECTION_TIME_EXPIRED);
@@ -136,18 +137,18 @@ public final class BfdSession {
             offered = wanted();
             confirmed = offered;
         }
-        if (owesFinal) {
-            owesFinal = false;
+        if (finalPending) {
+            finalPending = false;
             return Optional.of(packet(ControlPacket.FINAL));
         }
-        if (!isPolling() && !isSettled()) {
+        if (!isPolling() && !hasConfirmedIntervals()) {
             offered = wanted();
-            hasNews = true;
+            sendImmediately = true;
         }
         if (now < sendAt()) {
             return Optional.empty();
         }
-        hasNews = false;
+        sendImmediately = false;
         sentAt = now;
         jitter = 1 - random.getAsDouble() / 4;
         return Optional.of(packet(isPolling() ? ControlPacket.POLL : 0));
@@ -161,17 +162,18 @@ public final class BfdSession {
     /** Sections 6.8.3 and 6.8.7: slower only when the router has confirmed it. */
     private long sendAt() {
         boolean onDemand = remote.has(ControlPacket.DEMAND) && isUp() && remote.state() == State.UP && !isPolling();
-        if (profile.passive() && remote.mine() == 0 || !hasNews && (remote.receiveMicros() == 0 || onDemand)) {
+        if (profile.passive() && remote.myDiscriminator() == 0
+                || !sendImmediately && (remote.receiveMicros() == 0 || onDemand)) {
             return NEVER;
         }
         long micros = Math.max(Math.min(offered.transmit(), confirmed.transmit()), remote.receiveMicros());
-        return hasNews ? listenUntil : sentAt + (long) (1000 * micros * jitter);
+        return sendImmediately ? listenUntil : sentAt + (long) (1000 * micros * jitter);
     }
 
     /** Sections 6.8.3 and 6.8.4: stricter only when the router has confirmed it. */
     private long expiresAt() {
         long micros = Math.max(Math.max(offered.receive(), confirmed.receive()), remote.transmitMicros());
-        return remote.mine() == 0 ? NEVER : heardAt + 1000 * micros * remote.multiplier();
+        return remote.myDiscriminator() == 0 ? NEVER : receivedAt + 1000 * micros * remote.multiplier();
     }
 
     private boolean isPolling() {
@@ -180,14 +182,14 @@ public final class BfdSession {
 
     private Intervals wanted() {
         return new Intervals(
-                Math.max(1000L * profile.transmitMillis(), isUp() ? slowMicros : SLOW_MICROS),
+                Math.max(1000L * profile.transmitMillis(), isUp() ? slowMicros : DOWN_INTERVAL_MICROS),
                 1000L * profile.receiveMillis());
     }
 
-    private void enter(State next, int why) {
+    private void enter(State next, int cause) {
         state = next;
-        diagnostic = why;
-        hasNews = true;
+        diagnostic = cause;
+        sendImmediately = true;
     }
 
     private ControlPacket packet(int flags) {
@@ -197,7 +199,7 @@ public final class BfdSession {
                 flags,
                 profile.detectMultiplier(),
                 discriminator,
-                remote.mine(),
+                remote.myDiscriminator(),
                 offered.transmit(),
                 offered.receive());
     }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * A BFD control packet without authentication (RFC 5880 section 4.1). Ours never ask for echo packets.
  *
  * @param flags {@link #POLL}, {@link #FINAL}, {@link #DEMAND}
- * @param mine the sender's discriminator
- * @param yours the receiver's; 0 = not known
+ * @param myDiscriminator the sender's discriminator
+ * @param yourDiscriminator the receiver's; 0 = not known
  * @param transmitMicros how often the sender would like to send, at most
  * @param receiveMicros how often it can receive, at most; 0 = it wants no packets
  */
@@ -18,8 +18,8 @@ public record ControlPacket(
         int diagnostic,
         int flags,
         int multiplier,
-        int mine,
-        int yours,
+        int myDiscriminator,
+        int yourDiscriminator,
         long transmitMicros,
         long receiveMicros) {
     static final int POLL = 0x20;
@@ -63,8 +63,8 @@ public record ControlPacket(
                 && length <= available
                 && multiplier != 0
                 && !packet.has(AUTHENTICATED_OR_MULTIPOINT)
-                && packet.mine != 0
-                && (packet.yours != 0 || packet.state == State.DOWN || packet.state == State.ADMIN_DOWN);
+                && packet.myDiscriminator != 0
+                && (packet.yourDiscriminator != 0 || packet.state == State.DOWN || packet.state == State.ADMIN_DOWN);
         return valid ? Optional.of(packet) : Optional.empty();
     }
 
@@ -74,8 +74,8 @@ public record ControlPacket(
                 .put((byte) (BY_CODE.indexOf(state) << 6 | flags))
                 .put((byte) multiplier)
                 .put((byte) LENGTH)
-                .putInt(mine)
-                .putInt(yours)
+                .putInt(myDiscriminator)
+                .putInt(yourDiscriminator)
                 .putInt((int) transmitMicros)
                 .putInt((int) receiveMicros)
                 .putInt(0)

@@ -70,7 +70,7 @@ public final class PeerMetrics {
                 metrics.counter("metallb_bfd_session_down_events", "Number of times the BFD session went down", LABELS);
     }
 
-    void show(PeerStatus status) {
+    void publish(PeerStatus status) {
         Peer.Transport peer = status.peer().transport();
         up.set(status.isUp() ? 1 : 0, labels(peer));
         announced.set(status.announced(), labels(peer));
@@ -109,11 +109,11 @@ public final class PeerMetrics {
     }
 
     /** Whether both have the same series. */
-    static boolean areAlike(Peer.Transport one, Peer.Transport other) {
+    static boolean haveSameLabels(Peer.Transport one, Peer.Transport other) {
         return Arrays.equals(labels(one), labels(other));
     }
 
-    void forget(Peer.Transport peer) {
+    void removeSeries(Peer.Transport peer) {
         for (Messages messages : List.of(sent, received)) {
             messages.all().remove(labels(peer));
             messages.byType().values().forEach(family -> family.remove(labels(peer)));

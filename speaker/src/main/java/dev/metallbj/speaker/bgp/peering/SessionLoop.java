@@ -30,26 +30,26 @@ public final class SessionLoop {
     public record Plan(List<Peer> peers, Map<Cidr, Route> changes, boolean depreferred, int nodeIdentifier) {}
 
     private final Selector selector;
-    private final Peering.Shared shared;
+    private final SessionDriver.Shared shared;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Map<String, Peering> peerings = new HashMap<>();
+    private final Map<String, SessionDriver> drivers = new HashMap<>();
     private boolean ending;
 
     /** @param onFailure is told when the loop has ended by a fault of its own */
     public SessionLoop(PeerMetrics metrics, PeerListener listener, Consumer<Throwable> onFailure) throws IOException {
         selector = Selector.open();
-        shared = new Peering.Shared(
+        shared = new SessionDriver.Shared(
                 selector,
                 this::execute,
                 WorkThreads.onDemand("bgp-addresses", 1),
-                new BfdPaths(selector, metrics),
+                new BfdSessionManager(selector, metrics),
                 metrics,
                 listener);
         thread = Thread.ofPlatform()
                 .daemon()
                 .name("bgp-sessions")
-                .uncaughtExceptionHandler((_, fault) -> onFailure.accept(fault))
+                .uncaughtExceptionHandler((_, e) -> onFailure.accept(e))
                 .start(this::run);
     }
 
@@ -57,14 +57,14 @@ public final class SessionLoop {
     public void apply(Plan plan) {
         execute(() -> {
             if (!ending) {
-                follow(plan, System.nanoTime());
+                applyPlan(plan, System.nanoTime());
             }
         });
     }
 
     /** Retries waiting sessions immediately and updates next hops, after an interface or address has changed. */
     public void linksChanged() {
-        execute(() -> peerings.values().forEach(peering -> peering.linksChanged(System.nanoTime())));
+        execute(() -> drivers.values().forEach(driver -> driver.linksChanged(System.nanoTime())));
     }
 
     /**
@@ -76,7 +76,7 @@ public final class SessionLoop {
     public void leave(boolean isReplaced, Duration drain) {
         execute(() -> {
             ending = true;
-            peerings.values().forEach(one -> one.leave(isReplaced, drain, System.nanoTime()));
+            drivers.values().forEach(driver -> driver.leave(isReplaced, drain, System.nanoTime()));
         });
     }
 
@@ -90,30 +90,31 @@ public final class SessionLoop {
         selector.wakeup();
     }
 
-    private void follow(Plan plan, long now) {
+    private void applyPlan(Plan plan, long now) {
         ending = plan.peers().isEmpty();
         // Those that go are ended first: a new name may stand for the same router.
-        Map<String, Peering> gone = new HashMap<>(peerings);
-        plan.peers().forEach(peer -> gone.remove(peer.name()));
-        gone.forEach((name, peering) -> {
-            peering.session.remove();
-            peering.turn(now);
-            peerings.remove(name);
+        Map<String, SessionDriver> removed = new HashMap<>(drivers);
+        plan.peers().forEach(peer -> removed.remove(peer.name()));
+        removed.forEach((name, driver) -> {
+            driver.session.remove();
+            driver.process(now);
+            drivers.remove(name);
         });
         for (Peer peer : plan.peers()) {
-            Peering peering = peerings.computeIfAbsent(
-                    peer.name(), _ -> new Peering(new Session(peer, plan.nodeIdentifier(), Math::random, now), shared));
-            peering.configure(peer, now);
-            peering.session.deprefer(plan.depreferred());
+            SessionDriver driver = drivers.computeIfAbsent(
+                    peer.name(),
+                    _ -> new SessionDriver(new Session(peer, plan.nodeIdentifier(), Math::random, now), shared));
+            driver.configure(peer, now);
+            driver.session.deprefer(plan.depreferred());
             plan.changes()
-                    .forEach((prefix, route) -> peering.session.route(
+                    .forEach((prefix, route) -> driver.session.route(
                             prefix, Optional.ofNullable(route.byPeer().get(peer.name()))));
         }
     }
 
     private void run() {
         try (selector) {
-            while (!ending || !peerings.isEmpty()) {
+            while (!ending || !drivers.isEmpty()) {
                 await();
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     task.run();
@@ -122,17 +123,17 @@ public final class SessionLoop {
                 long now = System.nanoTime();
                 selector.selectNow(key -> ((Runnable) key.attachment()).run());
                 shared.bfd().tick(now);
-                peerings.values().removeIf(one -> one.turn(now));
+                drivers.values().removeIf(driver -> driver.process(now));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private void await() throws IOException {
         long due = shared.bfd().nextDue();
-        for (Peering peering : peerings.values()) {
-            due = Math.min(due, peering.nextDue());
+        for (SessionDriver driver : drivers.values()) {
+            due = Math.min(due, driver.nextDue());
         }
         long now = System.nanoTime();
         // selectNow may have taken the wake-up of a task.

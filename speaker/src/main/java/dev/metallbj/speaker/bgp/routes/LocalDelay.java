@@ -17,10 +17,10 @@ public final class LocalDelay {
     /**
      * Whether the Service has to wait; asked at each decision about it.
      *
-     * @param isDue whether it is {@code Local}, to be announced, and not announced yet
+     * @param isNewLocalRoute whether it is {@code Local}, to be announced, and not announced yet
      */
-    public boolean holdsBack(String service, boolean isDue, long now) {
-        if (isDue && now < waiting.computeIfAbsent(service, _ -> now + delay)) {
+    public boolean shouldDelay(String service, boolean isNewLocalRoute, long now) {
+        if (isNewLocalRoute && now < waiting.computeIfAbsent(service, _ -> now + delay)) {
             return true;
         }
         waiting.remove(service);

@@ -12,12 +12,12 @@ import java.util.Set;
  * What each peer is told about one prefix.
  *
  * @param byPeer by the name of the BGPPeer; one that is missing does not get the prefix
- * @param clashing the advertisements behind it, if they give one peer different local preferences; else none
+ * @param conflicting the advertisements behind it, if they give one peer different local preferences; else none
  */
-public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
+public record Route(Map<String, PathAttributes> byPeer, List<String> conflicting) {
     public Route {
         byPeer = Map.copyOf(byPeer);
-        clashing = List.copyOf(clashing);
+        conflicting = List.copyOf(conflicting);
     }
 
     /**
@@ -28,12 +28,12 @@ public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
      */
     static Route of(IpFamily family, List<Advertisement> advertisements, Set<String> ready, List<Peer> peers) {
         Map<String, PathAttributes> byPeer = new HashMap<>();
-        boolean clash = false;
+        boolean conflict = false;
         for (Advertisement advertisement : advertisements) {
             PathAttributes own = PathAttributes.of(advertisement);
             for (Peer peer : peers) {
                 if (advertisement.isFor(peer.name()) && peer.carries(family)) {
-                    clash |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();
+                    conflict |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();
                     byPeer.merge(peer.name(), own, PathAttributes::merge);
                 }
             }
@@ -43,6 +43,7 @@ public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
                         ? attributes
                         : attributes.depreferred());
         return new Route(
-                byPeer, clash ? advertisements.stream().map(Advertisement::name).toList() : List.of());
+                byPeer,
+                conflict ? advertisements.stream().map(Advertisement::name).toList() : List.of());
     }
 }

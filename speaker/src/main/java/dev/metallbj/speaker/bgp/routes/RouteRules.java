@@ -31,14 +31,15 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
     public RouteDecision decide(ServiceView service, Optional<Announce> before) {
         Optional<String> pool = Placement.of(pools, service.ips()).map(Placement::pool);
         if (pool.isPresent()) {
-            return decide(service, pool.get(), one -> one.pools().contains(pool.get()));
+            return decide(
+                    service, pool.get(), advertisement -> advertisement.pools().contains(pool.get()));
         }
         if (before.isEmpty() || !before.get().ips().equals(service.ips())) {
             return new Withhold("ipNotAllowed");
         }
         List<String> kept =
                 before.get().advertisements().stream().map(Advertisement::name).toList();
-        return decide(service, before.get().pool(), one -> kept.contains(one.name()));
+        return decide(service, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
     }
 
     private RouteDecision decide(ServiceView service, String pool, Predicate<Advertisement> isOfPool) {
@@ -47,7 +48,8 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         if (matching.isEmpty()) {
             return new Withhold("notOwner");
         }
-        matching.removeIf(one -> !LabelSelector.anyOrNone(one.serviceSelectors(), service.labels()));
+        matching.removeIf(
+                advertisement -> !LabelSelector.anyOrNone(advertisement.serviceSelectors(), service.labels()));
         if (matching.isEmpty()) {
             return new Withhold("noMatchingAdvertisement");
         }

@@ -74,9 +74,9 @@ public final class RouteTable {
     }
 
     /** The names of advertisements that disagree about the local preference of one of these routes. */
-    public Set<String> clashing(Announce announce) {
+    public Set<String> conflicting(Announce announce) {
         Set<String> names = new TreeSet<>();
-        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).clashing()));
+        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).conflicting()));
         return names;
     }
 

@@ -17,7 +17,7 @@ import java.time.Duration;
 /** Finds the router of an unnumbered link by its router advertisements (RFC 4861 section 6), and lets it find this node the same way. Blocks. */
 final class RouterDiscovery {
     /** FRR advertises every 10 s. */
-    private static final Duration PATIENCE = Duration.ofSeconds(12);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(12);
 
     private static final int SOCK_RAW = 3;
     private static final int IPPROTO_ICMPV6 = 58;
@@ -70,11 +70,11 @@ final class RouterDiscovery {
         ByteBuffer message = struct(64);
         ByteBuffer sender = struct(SOCKADDR_BYTES);
         ByteBuffer senderLength = struct(4).putInt(0, SOCKADDR_BYTES);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + DISCOVERY_TIMEOUT.toNanos();
         while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
             long length = SystemCalls.recvfrom(fd, message, message.capacity(), 0, sender, senderLength);
-            boolean ofAnotherSpeaker = length == ADVERTISEMENT_BYTES && message.getInt(4) == 0;
-            if (length >= ADVERTISEMENT_BYTES && message.get(0) == ADVERTISEMENT && !ofAnotherSpeaker) {
+            boolean fromAnotherSpeaker = length == ADVERTISEMENT_BYTES && message.getInt(4) == 0;
+            if (length >= ADVERTISEMENT_BYTES && message.get(0) == ADVERTISEMENT && !fromAnotherSpeaker) {
                 byte[] bytes = new byte[16];
                 sender.get(8, bytes);
                 InetAddress router = Inet6Address.getByAddress(null, bytes, link.getIndex());

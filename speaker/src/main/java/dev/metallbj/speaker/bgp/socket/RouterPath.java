@@ -3,8 +3,8 @@ package dev.metallbj.speaker.bgp.socket;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.speaker.bgp.state.LocalEnd;
-import dev.metallbj.speaker.datapath.KernelFiles;
+import dev.metallbj.speaker.bgp.state.LocalEndpoint;
+import dev.metallbj.speaker.datapath.ProcReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * @param device the interface or VRF that sockets are bound to; empty = none
  */
-public record RouterPath(InetAddress source, InetAddress router, String device, LocalEnd local) {
+public record RouterPath(InetAddress source, InetAddress router, String device, LocalEndpoint local) {
     /**
      * Blocks, on an unnumbered link for seconds.
      *
@@ -36,7 +36,7 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 source,
                 router,
                 device,
-                localEnd(transport, source, router).orElse(new LocalEnd(ip(source), List.of(), false)));
+                localEndpoint(transport, source, router).orElse(new LocalEndpoint(ip(source), List.of(), false)));
     }
 
     /**
@@ -44,12 +44,12 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
      *
      * @return empty if the node no longer has the source address
      */
-    public Optional<LocalEnd> readLocalEnd(Peer.Transport transport) throws IOException {
-        return localEnd(transport, source, router);
+    public Optional<LocalEndpoint> readLocalEndpoint(Peer.Transport transport) throws IOException {
+        return localEndpoint(transport, source, router);
     }
 
-    private static Optional<LocalEnd> localEnd(Peer.Transport transport, InetAddress source, InetAddress router)
-            throws IOException {
+    private static Optional<LocalEndpoint> localEndpoint(
+            Peer.Transport transport, InetAddress source, InetAddress router) throws IOException {
         NetworkInterface link = transport.link().isEmpty()
                 ? NetworkInterface.getByInetAddress(source)
                 : NetworkInterface.getByName(transport.link());
@@ -64,12 +64,12 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 .sorted()
                 .toList();
         // With a /32 or /128 address, as from DHCPv6, only the routing table shows what is on the link.
-        boolean onLink = addresses.stream().anyMatch(address -> isIn(address, ip(router)))
-                || new KernelFiles(KernelFiles.PROC)
+        boolean onLink = addresses.stream().anyMatch(address -> contains(address, ip(router)))
+                || new ProcReader(ProcReader.PROC)
                         .routes()
                         .interfacesOnLinkWith(ip(router))
                         .contains(link.getName());
-        return Optional.of(new LocalEnd(ip(source), others, onLink));
+        return Optional.of(new LocalEndpoint(ip(source), others, onLink));
     }
 
     /** Connecting a datagram socket asks the routing table, and sends nothing. */
@@ -81,11 +81,11 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
             }
             probe.connect(new InetSocketAddress(router, transport.port()));
             return ((InetSocketAddress) probe.getLocalAddress()).getAddress();
-        } catch (SocketException | UnsupportedOperationException failed) {
+        } catch (SocketException | UnsupportedOperationException e) {
             throw new IOException(
-                    "this node has no route to " + ip(router) + " (" + failed.getMessage()
+                    "this node has no route to " + ip(router) + " (" + e.getMessage()
                             + "): check peerAddress and the link",
-                    failed);
+                    e);
         }
     }
 
@@ -99,15 +99,15 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
         }
         try {
             probe.bind(new InetSocketAddress(InetAddress.getByAddress(source.toBytes()), 0));
-        } catch (SocketException absent) {
+        } catch (SocketException e) {
             throw new IOException(
                     "sourceAddress " + source
                             + " is not an address of this node: correct it, or select its node with nodeSelectors",
-                    absent);
+                    e);
         }
     }
 
-    private static boolean isIn(InterfaceAddress network, IpAddress router) {
+    private static boolean contains(InterfaceAddress network, IpAddress router) {
         IpAddress own = ip(network.getAddress());
         int length = network.getNetworkPrefixLength();
         return own.family() == router.family() && Cidr.containing(own, length).equals(Cidr.containing(router, length));

@@ -43,7 +43,7 @@ public final class SocketOptions {
     private static final int NETWORK_CONTROL = 0xc0;
 
     /** A size of the send buffer that no other socket has. */
-    private static final int MARK = 54_321;
+    private static final int MARKER_BUFFER_SIZE = 54_321;
 
     private static final int SEND_BUFFER = 65_536;
 
@@ -78,18 +78,18 @@ public final class SocketOptions {
 
     /** Java does not tell it. Not found by its port: in a VRF the device has to be set before the socket is bound. */
     private static synchronized int descriptor(NetworkChannel channel) throws IOException {
-        channel.setOption(StandardSocketOptions.SO_SNDBUF, MARK);
+        channel.setOption(StandardSocketOptions.SO_SNDBUF, MARKER_BUFFER_SIZE);
         try {
             int[] size = {0};
             for (Path one : descriptors()) {
                 int fd = Integer.parseInt(String.valueOf(one.getFileName()));
                 if (SystemCalls.getsockopt(fd, SOL_SOCKET, SO_SNDBUF, size, new int[] {4}) == 0
-                        && size[0] == 2 * MARK) {
+                        && size[0] == 2 * MARKER_BUFFER_SIZE) {
                     return fd;
                 }
             }
-            throw new IOException(
-                    "a new socket was not found in /proc/self/fd: net.core.wmem_max must be at least " + MARK);
+            throw new IOException("a new socket was not found in /proc/self/fd: net.core.wmem_max must be at least "
+                    + MARKER_BUFFER_SIZE);
         } finally {
             channel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER);
         }

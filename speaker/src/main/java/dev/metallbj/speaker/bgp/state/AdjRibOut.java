@@ -26,7 +26,7 @@ final class AdjRibOut {
     private final Queue<Message> unsent = new ArrayDeque<>();
     private final Consumer<SessionWarning> warnings;
     private Set<Cidr> pending = new HashSet<>();
-    private Optional<Agreement> agreement = Optional.empty();
+    private Optional<NegotiatedParameters> negotiated = Optional.empty();
     private boolean depreferred;
 
     AdjRibOut(Consumer<SessionWarning> warnings) {
@@ -37,7 +37,7 @@ final class AdjRibOut {
         Map<Cidr, PathAttributes> ofFamily = routes(prefix.base().family());
         PathAttributes before =
                 attributes.isPresent() ? ofFamily.put(prefix, attributes.get()) : ofFamily.remove(prefix);
-        if (agreement.isPresent() && !Optional.ofNullable(before).equals(attributes)) {
+        if (negotiated.isPresent() && !Optional.ofNullable(before).equals(attributes)) {
             pending.add(prefix);
         }
     }
@@ -55,22 +55,22 @@ final class AdjRibOut {
     }
 
     void refresh(IpFamily family) {
-        if (agreement.isPresent()) {
+        if (negotiated.isPresent()) {
             pending.addAll(routes(family).keySet());
         }
     }
 
     /** The session is established: everything is sent, and then End-of-RIB. */
-    void begin(Agreement agreed) {
-        agreement = Optional.of(agreed);
+    void begin(NegotiatedParameters parameters) {
+        negotiated = Optional.of(parameters);
         refreshAll();
-        encode(agreed);
-        agreed.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
+        encode(parameters);
+        parameters.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
     }
 
     /** Sends a family again if its next hop has changed, or withdraws it if no next hop is left. */
-    void changeNextHops(Agreement next) {
-        agreement.ifPresent(before -> {
+    void changeNextHops(NegotiatedParameters next) {
+        negotiated.ifPresent(before -> {
             for (IpFamily family : IpFamily.values()) {
                 UpdateWriter oldWriter = before.writers().get(family);
                 UpdateWriter newWriter = next.writers().get(family);
@@ -84,7 +84,7 @@ final class AdjRibOut {
                             .toList()));
                 }
             }
-            agreement = Optional.of(next);
+            negotiated = Optional.of(next);
         });
     }
 
@@ -92,12 +92,12 @@ final class AdjRibOut {
     List<SessionWarning> unsentFamilies() {
         List<SessionWarning> found = new ArrayList<>();
         for (IpFamily family : IpFamily.values()) {
-            if (agreement.isPresent()
-                    && !agreement.get().writers().containsKey(family)
+            if (negotiated.isPresent()
+                    && !negotiated.get().writers().containsKey(family)
                     && !routes(family).isEmpty()) {
                 found.add(SessionWarning.degraded(
                         family + " routes are not sent",
-                        agreement.get().families().contains(family)
+                        negotiated.get().families().contains(family)
                                 ? "add an " + family
                                         + " address to the interface that faces the router, for use as the next hop"
                                 : "enable " + family + " unicast for this neighbor on the router"));
@@ -107,14 +107,14 @@ final class AdjRibOut {
     }
 
     void end() {
-        agreement = Optional.empty();
+        negotiated = Optional.empty();
         pending = new HashSet<>();
         unsent.clear();
     }
 
     Optional<Message> next() {
         if (unsent.isEmpty() && !pending.isEmpty()) {
-            agreement.ifPresent(this::encode);
+            negotiated.ifPresent(this::encode);
         }
         return Optional.ofNullable(unsent.poll());
     }
@@ -125,7 +125,8 @@ final class AdjRibOut {
 
     int announced() {
         int count = 0;
-        for (IpFamily family : agreement.orElse(Agreement.NONE).writers().keySet()) {
+        for (IpFamily family :
+                negotiated.orElse(NegotiatedParameters.NONE).writers().keySet()) {
             count += routes(family).size();
         }
         return count;
@@ -140,9 +141,9 @@ final class AdjRibOut {
         refresh(IpFamily.IPV6);
     }
 
-    private void encode(Agreement agreed) {
+    private void encode(NegotiatedParameters parameters) {
         for (IpFamily family : IpFamily.values()) {
-            UpdateWriter writer = agreed.writers().get(family);
+            UpdateWriter writer = parameters.writers().get(family);
             if (writer != null) {
                 encode(writer);
             }
@@ -153,13 +154,13 @@ final class AdjRibOut {
     private void encode(UpdateWriter writer) {
         Map<Cidr, PathAttributes> ofFamily = routes(writer.family());
         Map<PathAttributes, List<Cidr>> groups = new HashMap<>();
-        List<Cidr> gone = new ArrayList<>();
+        List<Cidr> withdrawn = new ArrayList<>();
         for (Cidr prefix : pending) {
             PathAttributes attributes = ofFamily.get(prefix);
             if (attributes != null) {
                 groups.computeIfAbsent(attributes, _ -> new ArrayList<>()).add(prefix);
             } else if (prefix.base().family() == writer.family()) {
-                gone.add(prefix);
+                withdrawn.add(prefix);
             }
         }
         groups.forEach((attributes, prefixes) -> {
@@ -169,10 +170,10 @@ final class AdjRibOut {
                         "routes with " + sent.communities().size()
                                 + " communities are not sent, because they do not fit into a message",
                         "remove some communities from the BGPAdvertisements"));
-                gone.addAll(prefixes);
+                withdrawn.addAll(prefixes);
             }
         });
         // Last, so that an address is never without a route while its aggregate changes.
-        unsent.addAll(writer.withdraw(gone));
+        unsent.addAll(writer.withdraw(withdrawn));
     }
 }

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What this side offers on one connection, and what follows from the router's answer (RFC 4271 section 6.2). */
-record Handshake(Peer peer, LocalEnd local, Open ours) {
+record Handshake(Peer peer, LocalEndpoint local, Open ours) {
     /**
      * Makes our OPEN.
      *
      * @param nodeIdentifier for a connection without any IPv4 address
      */
-    static Handshake of(Peer peer, LocalEnd local, int nodeIdentifier, List<Capability> capabilities) {
+    static Handshake of(Peer peer, LocalEndpoint local, int nodeIdentifier, List<Capability> capabilities) {
         int identifier = peer.routerId()
                 .filter(id -> id.isV4() && id.v4Bits() != 0)
                 .or(local::v4)
@@ -38,7 +38,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                 new Open(peer.localAsn(), (int) peer.timers().hold().toSeconds(), identifier, capabilities));
     }
 
-    static List<Capability> capabilities(Peer peer, LocalEnd local, List<IpFamily> families, boolean restarted) {
+    static List<Capability> capabilities(Peer peer, LocalEndpoint local, List<IpFamily> families, boolean restarted) {
         List<Capability> all = new ArrayList<>();
         for (IpFamily family : families) {
             all.add(new Capability.Multiprotocol(Optional.of(family)));
@@ -54,7 +54,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
         return all;
     }
 
-    Agreement accept(Open theirs) throws BadMessageException {
+    NegotiatedParameters accept(Open theirs) throws BadMessageException {
         boolean internal = theirs.asn() == ours.asn();
         checkAsn(theirs.asn(), internal);
         if (theirs.identifier() == 0 || internal && theirs.identifier() == ours.identifier()) {
@@ -75,7 +75,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
     }
 
     /** Returns what both OPEN messages have in common, with next hops from the current local addresses. */
-    Agreement negotiate(Open theirs) {
+    NegotiatedParameters negotiate(Open theirs) {
         boolean internal = theirs.asn() == ours.asn();
         Predicate<Class<? extends Capability>> both = kind -> ours.has(kind) && theirs.has(kind);
         List<IpFamily> families = Arrays.stream(IpFamily.values())
@@ -91,7 +91,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                                 family, ours.asn(), internal, both.test(Capability.FourOctetAsn.class), nextHop));
             }
         }
-        return new Agreement(
+        return new NegotiatedParameters(
                 Duration.ofSeconds(Math.min(ours.holdSeconds(), theirs.holdSeconds())),
                 families,
                 writers,

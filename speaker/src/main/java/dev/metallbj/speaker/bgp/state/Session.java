@@ -32,24 +32,24 @@ public final class Session {
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-    private static final Duration OPEN_TIME = Duration.ofSeconds(10);
+    private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
 
     /** A session that has lasted so long was sound, and the next attempt comes soon. */
-    private static final long STABLE = 60 * SECOND;
+    private static final long STABLE_SESSION_NANOS = 60 * SECOND;
 
     /** RFC 9687 section 6. */
-    private static final long SEND_HOLD = 480 * SECOND;
+    private static final long SEND_HOLD_TIMEOUT = 480 * SECOND;
 
     /** From the last withdrawal to the NOTIFICATION. */
-    private static final long WITHDRAWAL = SECOND / 5;
+    private static final long WITHDRAWAL_DELAY = SECOND / 5;
 
     /** More than a router sends that only reflects the other nodes' routes. */
-    private static final int MANY_UPDATES = 100_000;
+    private static final int UPDATE_WARNING_THRESHOLD = 100_000;
 
     private final int nodeIdentifier;
     private final DoubleSupplier random;
     private final Queue<Effect> effects = new ArrayDeque<>();
-    private final Queue<Message> urgent = new ArrayDeque<>();
+    private final Queue<Message> controlMessages = new ArrayDeque<>();
     /** Problems that were detected once and last until the connection ends. */
     private final Set<SessionWarning> connectionWarnings = new LinkedHashSet<>();
 
@@ -60,7 +60,7 @@ public final class Session {
     private MessageReader reader = new MessageReader();
     private Optional<Handshake> handshake = Optional.empty();
     private Optional<Open> routerOpen = Optional.empty();
-    private Agreement agreement = Agreement.NONE;
+    private NegotiatedParameters negotiated = NegotiatedParameters.NONE;
     private FamilyOffer familyOffer;
     private String reason = "";
     private boolean reasonIsFromRouter;
@@ -109,12 +109,12 @@ public final class Session {
         }
         List<SessionWarning> warnings = new ArrayList<>(connectionWarnings);
         warnings.addAll(rib.unsentFamilies());
-        if (peer.gracefulRestart() && !agreement.gracefulRestart()) {
+        if (peer.gracefulRestart() && !negotiated.gracefulRestart()) {
             warnings.add(SessionWarning.degraded(
                     "enableGracefulRestart has no effect", "enable graceful restart on the router too"));
         }
         // A hold time of 0 in the BGPPeer itself is reported as a configuration warning.
-        if (agreement.hold().isZero()
+        if (negotiated.hold().isZero()
                 && !peer.timers().hold().isZero()
                 && peer.bfd().isEmpty()) {
             warnings.add(SessionWarning.degraded(
@@ -136,7 +136,7 @@ public final class Session {
 
     /** Whether the router keeps our routes when the connection ends without a word. */
     public boolean canRestartGracefully() {
-        return state == SessionState.ESTABLISHED && agreement.gracefulRestart();
+        return state == SessionState.ESTABLISHED && negotiated.gracefulRestart();
     }
 
     public Optional<Effect> nextEffect() {
@@ -146,7 +146,7 @@ public final class Session {
     /** What to send next; keepalives overtake routes. */
     public Optional<Message> nextMessage(long now) {
         sentAt = now;
-        return urgent.isEmpty() ? rib.next() : Optional.of(urgent.remove());
+        return controlMessages.isEmpty() ? rib.next() : Optional.of(controlMessages.remove());
     }
 
     /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} = never. */
@@ -170,13 +170,14 @@ public final class Session {
         peer = next;
         if (state == SessionState.IDLE
                 || next.equals(before)
-                || state == SessionState.ESTABLISHED && opening(before).equals(opening(next))) {
+                || state == SessionState.ESTABLISHED
+                        && connectionSettings(before).equals(connectionSettings(next))) {
             return;
         }
         familyOffer = new FamilyOffer(next);
         // The router must drop its restart state if a family disappears; see FamilyOffer.
         boolean keepsRoutes = canRestartGracefully()
-                && familyOffer.families().containsAll(agreement.families())
+                && familyOffer.families().containsAll(negotiated.families())
                 && next.gracefulRestart()
                 && identity(before).equals(identity(next));
         end(
@@ -197,7 +198,7 @@ public final class Session {
                 peer.localAsn());
     }
 
-    private static List<Object> opening(Peer peer) {
+    private static List<Object> connectionSettings(Peer peer) {
         return List.of(
                 peer.transport(),
                 peer.localAsn(),
@@ -210,14 +211,14 @@ public final class Session {
     }
 
     /** The way to the router may be open again: a pause between attempts ends. */
-    public void dialSoon(long now) {
+    public void dialNow(long now) {
         if (state == SessionState.ACTIVE) {
             dialAt = now;
         }
     }
 
     /** An {@link Effect.Dial} has succeeded. */
-    public void connected(LocalEnd local, long now) {
+    public void connected(LocalEndpoint local, long now) {
         Handshake offer = Handshake.of(
                 peer,
                 local,
@@ -228,17 +229,17 @@ public final class Session {
         withoutCapabilities = false;
         handshake = Optional.of(offer);
         reader = new MessageReader();
-        urgent.add(offer.ours().message());
-        holdUntil = now + OPEN_TIME.toNanos();
+        controlMessages.add(offer.ours().message());
+        holdUntil = now + OPEN_TIMEOUT.toNanos();
         state = SessionState.OPEN_SENT;
     }
 
     /** Updates the next hops after the addresses of the session's interface have changed (RFC 4271 section 5.1.3). */
-    public void localAddressesChanged(LocalEnd local) {
+    public void localAddressesChanged(LocalEndpoint local) {
         handshake = handshake.map(current -> new Handshake(current.peer(), local, current.ours()));
         if (state == SessionState.OPEN_CONFIRM || state == SessionState.ESTABLISHED) {
-            agreement = handshake.orElseThrow().negotiate(routerOpen.orElseThrow());
-            rib.changeNextHops(agreement);
+            negotiated = handshake.orElseThrow().negotiate(routerOpen.orElseThrow());
+            rib.changeNextHops(negotiated);
         }
     }
 
@@ -247,8 +248,8 @@ public final class Session {
      *
      * @param kind {@link Kind#REFUSED} or {@link Kind#EXISTS}
      */
-    public void dialFailed(Kind kind, String why, long now) {
-        fail(kind, Optional.empty(), why, now);
+    public void dialFailed(Kind kind, String cause, long now) {
+        fail(kind, Optional.empty(), cause, now);
     }
 
     /** The connection was closed by the other side, or broke. */
@@ -295,8 +296,8 @@ public final class Session {
                     handle(message.get(), now);
                 }
             }
-        } catch (BadMessageException bad) {
-            failByRouter(Optional.of(bad.answer()), String.valueOf(bad.getMessage()), now);
+        } catch (BadMessageException e) {
+            failByRouter(Optional.of(e.notification()), String.valueOf(e.getMessage()), now);
         }
     }
 
@@ -304,13 +305,13 @@ public final class Session {
         MessageType type = message.type();
         effects.add(new Effect.Received(type));
         if (type == MessageType.NOTIFICATION) {
-            notified(Notification.read(message), now);
+            handleNotification(Notification.read(message), now);
             return;
         }
         if (state == SessionState.OPEN_SENT) {
             expect(type == MessageType.OPEN, type, ErrorCode.UNEXPECTED_IN_OPEN_SENT);
             routerOpen = Optional.of(Open.read(message));
-            agreement = handshake.orElseThrow().accept(routerOpen.get());
+            negotiated = handshake.orElseThrow().accept(routerOpen.get());
             state = SessionState.OPEN_CONFIRM;
             keepAlive(now);
         } else if (state == SessionState.OPEN_CONFIRM) {
@@ -320,36 +321,36 @@ public final class Session {
             expect(type != MessageType.OPEN, type, ErrorCode.UNEXPECTED_IN_ESTABLISHED);
             if (type == MessageType.ROUTE_REFRESH) {
                 message.refreshedFamily().ifPresent(rib::refresh);
-            } else if (type == MessageType.UPDATE && ++updatesReceived == MANY_UPDATES) {
+            } else if (type == MessageType.UPDATE && ++updatesReceived == UPDATE_WARNING_THRESHOLD) {
                 connectionWarnings.add(SessionWarning.degraded(
                         "the router sends many routes, which the speaker ignores",
                         "configure the router to export no routes to the nodes"));
             }
         }
-        holdUntil = patience().isZero() ? NEVER : now + patience().toNanos();
+        holdUntil = currentHoldTime().isZero() ? NEVER : now + currentHoldTime().toNanos();
     }
 
-    private Duration patience() {
-        return state == SessionState.ESTABLISHED ? agreement.hold() : OPEN_TIME;
+    private Duration currentHoldTime() {
+        return state == SessionState.ESTABLISHED ? negotiated.hold() : OPEN_TIMEOUT;
     }
 
-    private void expect(boolean holds, MessageType type, ErrorCode otherwise) throws BadMessageException {
-        if (!holds) {
+    private void expect(boolean condition, MessageType type, ErrorCode otherwise) throws BadMessageException {
+        if (!condition) {
             throw new BadMessageException(
                     Notification.of(otherwise), "the router sent an unexpected " + type + " in state " + state);
         }
     }
 
-    private void notified(Notification notification, long now) {
-        String why = handshake.orElseThrow().explain(notification, rib.wanted());
-        if (!why.equals(reason)) {
+    private void handleNotification(Notification notification, long now) {
+        String cause = handshake.orElseThrow().explain(notification, rib.wanted());
+        if (!cause.equals(reason)) {
             effects.add(new Effect.Report(Kind.NOTIFICATION, notification.toString()));
         }
         withoutCapabilities = notification.error() == ErrorCode.UNSUPPORTED_PARAMETER;
         if (notification.error() == ErrorCode.UNSUPPORTED_CAPABILITY) {
             familyOffer.rejected();
         }
-        failByRouter(Optional.empty(), why, now);
+        failByRouter(Optional.empty(), cause, now);
     }
 
     private void establish(long now) {
@@ -362,16 +363,16 @@ public final class Session {
         effects.add(new Effect.Report(
                 Kind.UP,
                 "from " + handshake.orElseThrow().local().address() + ", hold time "
-                        + agreement.hold().toSeconds() + " s"));
+                        + negotiated.hold().toSeconds() + " s"));
 
-        rib.begin(agreement);
+        rib.begin(negotiated);
     }
 
     /** What time alone brings. Whatever has arrived must have been {@link #received} before, or a pause of this process looks like the router's. */
     public void tick(long now) {
         if (now >= leaveAt && rib.announced() > 0) {
             rib.withdrawAll();
-            leaveAt = now + WITHDRAWAL;
+            leaveAt = now + WITHDRAWAL_DELAY;
         } else if (now >= leaveAt) {
             end(Optional.of(Notification.shutdown("the speaker is stopping")), "the speaker is stopping");
         } else if (now >= dialAt) {
@@ -382,13 +383,14 @@ public final class Session {
             fail(
                     ErrorCode.HOLD_TIMER_EXPIRED,
                     "nothing received from the router for "
-                            + patience().toSeconds()
+                            + currentHoldTime().toSeconds()
                             + " s: check the link; a router that is not directly connected needs multihop enabled"
                             + " for this neighbor",
                     now);
         } else if (now >= keepaliveAt
-                && !urgent.isEmpty()
-                && now - sentAt > Math.max(SEND_HOLD, 2 * agreement.hold().toNanos())) {
+                && !controlMessages.isEmpty()
+                && now - sentAt
+                        > Math.max(SEND_HOLD_TIMEOUT, 2 * negotiated.hold().toNanos())) {
             fail(
                     ErrorCode.SEND_HOLD_TIMER_EXPIRED,
                     "the router is not reading from the connection: check its load and the path MTU",
@@ -400,10 +402,10 @@ public final class Session {
 
     /** RFC 4271 sections 4.4 and 10. */
     private void keepAlive(long now) {
-        if (!urgent.contains(Message.KEEPALIVE)) {
-            urgent.add(Message.KEEPALIVE);
+        if (!controlMessages.contains(Message.KEEPALIVE)) {
+            controlMessages.add(Message.KEEPALIVE);
         }
-        long third = agreement.hold().toNanos() / 3;
+        long third = negotiated.hold().toNanos() / 3;
         long configured = peer.timers().keepalive().toNanos();
         long interval = configured > 0 ? Math.min(configured, third) : third;
         keepaliveAt = third == 0 ? NEVER : now + Math.max(SECOND, jittered(interval));
@@ -427,33 +429,33 @@ public final class Session {
                 "the BGPPeer was deleted or no longer selects this node");
     }
 
-    private void end(Optional<Notification> notification, String why) {
+    private void end(Optional<Notification> notification, String cause) {
         if (state == SessionState.ESTABLISHED) {
-            effects.add(new Effect.Report(Kind.ENDED, why));
+            effects.add(new Effect.Report(Kind.ENDED, cause));
         }
-        close(notification, why);
+        close(notification, cause);
     }
 
-    private void failByRouter(Optional<Notification> notification, String why, long now) {
-        fail(Kind.REFUSED, notification, why, now);
+    private void failByRouter(Optional<Notification> notification, String cause, long now) {
+        fail(Kind.REFUSED, notification, cause, now);
         reasonIsFromRouter = true;
     }
 
-    private void fail(ErrorCode error, String why, long now) {
-        fail(Kind.REFUSED, Optional.of(Notification.of(error)), why, now);
+    private void fail(ErrorCode error, String cause, long now) {
+        fail(Kind.REFUSED, Optional.of(Notification.of(error)), cause, now);
     }
 
-    private void fail(Kind kind, Optional<Notification> notification, String why, long now) {
+    private void fail(Kind kind, Optional<Notification> notification, String cause, long now) {
         boolean wasUp = state == SessionState.ESTABLISHED;
         boolean isLeaving = leaveAt != NEVER;
-        if (!why.equals(reason)) {
-            effects.add(new Effect.Report(wasUp ? Kind.DOWN : kind, why));
+        if (!cause.equals(reason)) {
+            effects.add(new Effect.Report(wasUp ? Kind.DOWN : kind, cause));
         }
         // The other program may go at any moment, as during a migration, and looking costs the router nothing.
-        if (wasUp && now - establishedAt >= STABLE || kind == Kind.EXISTS) {
+        if (wasUp && now - establishedAt >= STABLE_SESSION_NANOS || kind == Kind.EXISTS) {
             failures = kind == Kind.EXISTS ? 1 : 0;
         }
-        close(notification, why);
+        close(notification, cause);
         if (!isLeaving) {
             state = SessionState.ACTIVE;
             dialAt = now
@@ -463,12 +465,12 @@ public final class Session {
         }
     }
 
-    private void close(Optional<Notification> notification, String why) {
+    private void close(Optional<Notification> notification, String cause) {
         effects.add(new Effect.Close(notification.filter(_ -> state.isConnected())));
         state = SessionState.IDLE;
-        reason = why;
+        reason = cause;
         reasonIsFromRouter = false;
-        urgent.clear();
+        controlMessages.clear();
         rib.end();
         dialAt = NEVER;
         holdUntil = NEVER;

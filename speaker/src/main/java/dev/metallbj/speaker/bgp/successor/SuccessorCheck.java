@@ -54,8 +54,8 @@ public final class SuccessorCheck {
                     return Optional.empty();
                 })
                 .thenApply(obstacle -> {
-                    obstacle.ifPresent(why -> LOG.info(
-                            "withdrawing BGP routes, because no other speaker will run on this node: {}", why));
+                    obstacle.ifPresent(cause -> LOG.info(
+                            "withdrawing BGP routes, because no other speaker will run on this node: {}", cause));
                     return obstacle.isEmpty();
                 });
     }

@@ -7,18 +7,18 @@ import java.util.Optional;
 /** One message with its header (RFC 4271 section 4.1). Immutable. */
 public final class Message {
     /** Bytes of the longest message, with its header. */
-    public static final int LONGEST = 4096;
+    public static final int MAX_LENGTH = 4096;
 
     public static final Message KEEPALIVE = new Message(MessageType.KEEPALIVE, ByteBuffer.allocate(0));
 
-    static final int HEADER = 19;
+    static final int HEADER_LENGTH = 19;
 
     private final MessageType type;
     private final byte[] bytes;
 
     Message(MessageType type, ByteBuffer body) {
         this.type = type;
-        this.bytes = new byte[HEADER + body.remaining()];
+        this.bytes = new byte[HEADER_LENGTH + body.remaining()];
         ByteBuffer.wrap(bytes)
                 .putLong(-1)
                 .putLong(-1)
@@ -38,10 +38,10 @@ public final class Message {
 
     /** The family that a ROUTE-REFRESH asks for; empty for one that we do not know, which is ignored (RFC 2918 section 4). */
     public Optional<IpFamily> refreshedFamily() {
-        return Unicast.family(body().getInt());
+        return UnicastFamilies.family(body().getInt());
     }
 
     ByteBuffer body() {
-        return bytes().position(HEADER);
+        return bytes().position(HEADER_LENGTH);
     }
 }

@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /** Cuts the bytes of one connection into messages, and checks their headers (RFC 4271 section 6.1). Holds one message at most. */
 public final class MessageReader {
-    private static final int LENGTH_AT = 16;
-    private static final int TYPE_AT = 18;
+    private static final int LENGTH_OFFSET = 16;
+    private static final int TYPE_OFFSET = 18;
 
-    private final ByteBuffer partial = ByteBuffer.allocate(Message.LONGEST);
+    private final ByteBuffer partial = ByteBuffer.allocate(Message.MAX_LENGTH);
 
     /**
      * Takes bytes until a message is whole; empty when all were taken and it is not.
@@ -16,15 +16,15 @@ public final class MessageReader {
      * @throws BadMessageException after which this reader is of no use
      */
     public Optional<Message> next(ByteBuffer input) throws BadMessageException {
-        if (!fill(input, Message.HEADER)) {
+        if (!fill(input, Message.HEADER_LENGTH)) {
             return Optional.empty();
         }
-        int length = partial.getChar(LENGTH_AT);
+        int length = partial.getChar(LENGTH_OFFSET);
         MessageType type = checkHeader(length);
         if (!fill(input, length)) {
             return Optional.empty();
         }
-        Message message = new Message(type, partial.flip().position(Message.HEADER));
+        Message message = new Message(type, partial.flip().position(Message.HEADER_LENGTH));
         partial.clear();
         return Optional.of(message);
     }
@@ -35,12 +35,12 @@ public final class MessageReader {
                     Notification.of(ErrorCode.BAD_MARKER),
                     "the peer's response is not BGP: check peerAddress and peerPort");
         }
-        int code = Byte.toUnsignedInt(partial.get(TYPE_AT));
+        int code = Byte.toUnsignedInt(partial.get(TYPE_OFFSET));
         Optional<MessageType> type = MessageType.of(code);
         // An error in a NOTIFICATION is never answered (section 6.4).
         boolean fits = type.map(one -> one == MessageType.NOTIFICATION || one.allows(length))
                 .orElse(true);
-        if (length < Message.HEADER || length > Message.LONGEST || !fits) {
+        if (length < Message.HEADER_LENGTH || length > Message.MAX_LENGTH || !fits) {
             throw new BadMessageException(
                     Notification.of(ErrorCode.BAD_LENGTH, (byte) (length >> 8), (byte) length),
                     "the router sent a message of type " + code + " with invalid length " + length);

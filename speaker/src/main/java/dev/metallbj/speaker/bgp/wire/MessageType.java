@@ -14,11 +14,11 @@ public enum MessageType {
     private static final List<MessageType> ALL = List.of(values());
 
     final int code;
-    private final int shortest;
+    private final int minLength;
 
-    MessageType(int code, int shortest) {
+    MessageType(int code, int minLength) {
         this.code = code;
-        this.shortest = shortest;
+        this.minLength = minLength;
     }
 
     static Optional<MessageType> of(int code) {
@@ -26,6 +26,6 @@ public enum MessageType {
     }
 
     boolean allows(int length) {
-        return this == KEEPALIVE ? length == shortest : length >= shortest;
+        return this == KEEPALIVE ? length == minLength : length >= minLength;
     }
 }

@@ -57,7 +57,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
 
     public Message message() {
         ByteBuffer all = ByteBuffer.allocate(253);
-        capabilities.forEach(one -> write(one, all));
+        capabilities.forEach(item -> write(item, all));
         int length = all.position();
         ByteBuffer body = ByteBuffer.allocate(12 + length);
         body.put(VERSION).putShort(twoOctets(asn)).putShort((short) holdSeconds).putInt(identifier);
@@ -71,26 +71,28 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
 
     private void write(Capability capability, ByteBuffer out) {
         switch (capability) {
-            case Multiprotocol one ->
+            case Multiprotocol item ->
                 out.put(MULTIPROTOCOL)
                         .put((byte) 4)
-                        .putInt(one.family().map(Unicast::word).orElse(0));
+                        .putInt(item.family().map(UnicastFamilies::word).orElse(0));
             case RouteRefresh _ -> out.put(ROUTE_REFRESH).put((byte) 0);
             case ExtendedNextHop _ ->
                 out.put(EXTENDED_NEXT_HOP)
                         .put((byte) 6)
-                        .putInt(Unicast.word(IpFamily.IPV4))
-                        .putShort(Unicast.afi(IpFamily.IPV6));
-            case GracefulRestart one -> {
+                        .putInt(UnicastFamilies.word(IpFamily.IPV4))
+                        .putShort(UnicastFamilies.afi(IpFamily.IPV6));
+            case GracefulRestart item -> {
                 List<IpFamily> families =
                         Arrays.stream(IpFamily.values()).filter(this::offers).toList();
                 out.put(GRACEFUL_RESTART).put((byte) (2 + 4 * families.size())).putShort((short)
-                        ((one.restarted() ? RESTARTED : 0) | one.seconds()));
+                        ((item.restarted() ? RESTARTED : 0) | item.seconds()));
                 for (IpFamily family : families) {
-                    out.putShort(Unicast.afi(family)).put(Unicast.SAFI).put(FORWARDING);
+                    out.putShort(UnicastFamilies.afi(family))
+                            .put(UnicastFamilies.SAFI)
+                            .put(FORWARDING);
                 }
             }
-            case FourOctetAsn one -> out.put(FOUR_OCTET_ASN).put((byte) 4).putInt((int) one.asn());
+            case FourOctetAsn item -> out.put(FOUR_OCTET_ASN).put((byte) 4).putInt((int) item.asn());
         }
     }
 
@@ -118,8 +120,8 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
                     Notification.of(ErrorCode.MALFORMED_OPEN),
                     "the router sent an OPEN with inconsistent length fields");
         }
-        for (Capability one : capabilities) {
-            if (one instanceof FourOctetAsn(long wide)) {
+        for (Capability item : capabilities) {
+            if (item instanceof FourOctetAsn(long wide)) {
                 asn = wide;
             }
         }
@@ -151,12 +153,13 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
 
     private static void readCapability(byte code, ByteBuffer value, List<Capability> found) {
         switch (code) {
-            case MULTIPROTOCOL -> found.add(new Multiprotocol(Unicast.family(value.getInt() & ~0xff00)));
+            case MULTIPROTOCOL -> found.add(new Multiprotocol(UnicastFamilies.family(value.getInt() & ~0xff00)));
             case ROUTE_REFRESH -> found.add(new RouteRefresh());
             case EXTENDED_NEXT_HOP -> {
                 while (value.hasRemaining()) {
                     int routes = value.getInt();
-                    if (value.getShort() == Unicast.afi(IpFamily.IPV6) && routes == Unicast.word(IpFamily.IPV4)) {
+                    if (value.getShort() == UnicastFamilies.afi(IpFamily.IPV6)
+                            && routes == UnicastFamilies.word(IpFamily.IPV4)) {
                         found.add(new ExtendedNextHop());
                     }
                 }

@@ -34,10 +34,10 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     private static final int LARGE_COMMUNITY = 32;
 
     private static final short SEQUENCE_OF_ONE = 0x0201;
-    private static final int LONGEST_PREFIX = 17;
+    private static final int MAX_PREFIX_BYTES = 17;
 
     /** For prefixes and attributes, beside the header, the two lengths and the longest head of an MP_REACH_NLRI. */
-    private static final int ROOM = Message.LONGEST - Message.HEADER - 4 - 41;
+    private static final int MAX_PAYLOAD_BYTES = Message.MAX_LENGTH - Message.HEADER_LENGTH - 4 - 41;
 
     public UpdateWriter {
         nextHop = List.copyOf(nextHop);
@@ -51,23 +51,23 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     /** None if there are so many communities that no prefix fits beside them. */
     public List<Message> announce(List<Cidr> prefixes, long localPref, List<CommunityValue> communities) {
         ByteBuffer attributes = attributes(localPref, communities);
-        int room = ROOM - attributes.remaining();
-        return room < LONGEST_PREFIX
+        int capacity = MAX_PAYLOAD_BYTES - attributes.remaining();
+        return capacity < MAX_PREFIX_BYTES
                 ? List.of()
-                : pack(prefixes, room, nlri -> announcement(attributes.duplicate(), nlri));
+                : pack(prefixes, capacity, nlri -> announcement(attributes.duplicate(), nlri));
     }
 
     public List<Message> withdraw(List<Cidr> prefixes) {
-        return pack(prefixes, ROOM, nlri -> withdrawal(family, isMultiprotocol(), nlri));
+        return pack(prefixes, MAX_PAYLOAD_BYTES, nlri -> withdrawal(family, isMultiprotocol(), nlri));
     }
 
     private boolean isMultiprotocol() {
         return !nextHop.getFirst().isV4();
     }
 
-    private static List<Message> pack(List<Cidr> prefixes, int room, Function<ByteBuffer, Message> wrap) {
+    private static List<Message> pack(List<Cidr> prefixes, int capacity, Function<ByteBuffer, Message> wrap) {
         List<Message> messages = new ArrayList<>();
-        ByteBuffer nlri = ByteBuffer.allocate(room);
+        ByteBuffer nlri = ByteBuffer.allocate(capacity);
         for (Cidr prefix : prefixes) {
             int length = Math.ceilDiv(prefix.prefixLength(), 8);
             if (nlri.remaining() <= length) {
@@ -83,13 +83,13 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     }
 
     private Message announcement(ByteBuffer attributes, ByteBuffer nlri) {
-        ByteBuffer body = ByteBuffer.allocate(Message.LONGEST).putInt(0);
+        ByteBuffer body = ByteBuffer.allocate(Message.MAX_LENGTH).putInt(0);
         if (isMultiprotocol()) {
             // First of all attributes (RFC 7606 section 5.1); it takes the prefixes.
             int hops = 16 * nextHop.size();
-            head(body, OPTIONAL, MP_REACH_NLRI, 5 + hops + nlri.remaining())
-                    .putShort(Unicast.afi(family))
-                    .put(Unicast.SAFI)
+            writeHeader(body, OPTIONAL, MP_REACH_NLRI, 5 + hops + nlri.remaining())
+                    .putShort(UnicastFamilies.afi(family))
+                    .put(UnicastFamilies.SAFI)
                     .put((byte) hops);
             nextHop.forEach(hop -> body.put(hop.toBytes()));
             body.put((byte) 0).put(nlri);
@@ -99,11 +99,11 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     }
 
     private static Message withdrawal(IpFamily family, boolean multiprotocol, ByteBuffer nlri) {
-        ByteBuffer body = ByteBuffer.allocate(Message.LONGEST);
+        ByteBuffer body = ByteBuffer.allocate(Message.MAX_LENGTH);
         if (multiprotocol) {
-            head(body.putInt(0), OPTIONAL, MP_UNREACH_NLRI, 3 + nlri.remaining())
-                    .putShort(Unicast.afi(family))
-                    .put(Unicast.SAFI)
+            writeHeader(body.putInt(0), OPTIONAL, MP_UNREACH_NLRI, 3 + nlri.remaining())
+                    .putShort(UnicastFamilies.afi(family))
+                    .put(UnicastFamilies.SAFI)
                     .put(nlri);
             endAttributes(body);
         } else {
@@ -119,42 +119,44 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     /** In the order of their types. */
     private ByteBuffer attributes(long localPref, List<CommunityValue> communities) {
         ByteBuffer out = ByteBuffer.allocate(64 + 12 * communities.size());
-        head(out, WELL_KNOWN, ORIGIN, 1).put((byte) 0);
+        writeHeader(out, WELL_KNOWN, ORIGIN, 1).put((byte) 0);
         if (internal) {
-            head(out, WELL_KNOWN, AS_PATH, 0);
+            writeHeader(out, WELL_KNOWN, AS_PATH, 0);
         } else if (fourOctets) {
-            head(out, WELL_KNOWN, AS_PATH, 6).putShort(SEQUENCE_OF_ONE).putInt((int) asn);
+            writeHeader(out, WELL_KNOWN, AS_PATH, 6).putShort(SEQUENCE_OF_ONE).putInt((int) asn);
         } else {
-            head(out, WELL_KNOWN, AS_PATH, 4).putShort(SEQUENCE_OF_ONE).putShort(Open.twoOctets(asn));
+            writeHeader(out, WELL_KNOWN, AS_PATH, 4).putShort(SEQUENCE_OF_ONE).putShort(Open.twoOctets(asn));
         }
         if (!isMultiprotocol()) {
-            head(out, WELL_KNOWN, NEXT_HOP, 4).putInt(nextHop.getFirst().v4Bits());
+            writeHeader(out, WELL_KNOWN, NEXT_HOP, 4).putInt(nextHop.getFirst().v4Bits());
         }
         if (internal) {
-            head(out, WELL_KNOWN, LOCAL_PREF, 4).putInt((int) localPref);
+            writeHeader(out, WELL_KNOWN, LOCAL_PREF, 4).putInt((int) localPref);
         }
         List<CommunityValue> standard =
-                communities.stream().filter(one -> !one.large()).toList();
+                communities.stream().filter(community -> !community.large()).toList();
         if (!standard.isEmpty()) {
-            head(out, OPTIONAL_TRANSITIVE, COMMUNITIES, 4 * standard.size());
-            standard.forEach(one -> out.putShort((short) one.first()).putShort((short) one.second()));
+            writeHeader(out, OPTIONAL_TRANSITIVE, COMMUNITIES, 4 * standard.size());
+            standard.forEach(
+                    community -> out.putShort((short) community.first()).putShort((short) community.second()));
         }
         if (!internal && !fourOctets && asn > 0xffff) {
-            head(out, OPTIONAL_TRANSITIVE, AS4_PATH, 6)
+            writeHeader(out, OPTIONAL_TRANSITIVE, AS4_PATH, 6)
                     .putShort(SEQUENCE_OF_ONE)
                     .putInt((int) asn);
         }
         List<CommunityValue> large =
                 communities.stream().filter(CommunityValue::large).toList();
         if (!large.isEmpty()) {
-            head(out, OPTIONAL_TRANSITIVE, LARGE_COMMUNITY, 12 * large.size());
-            large.forEach(one ->
-                    out.putInt((int) one.first()).putInt((int) one.second()).putInt((int) one.third()));
+            writeHeader(out, OPTIONAL_TRANSITIVE, LARGE_COMMUNITY, 12 * large.size());
+            large.forEach(community -> out.putInt((int) community.first())
+                    .putInt((int) community.second())
+                    .putInt((int) community.third()));
         }
         return out.flip();
     }
 
-    private static ByteBuffer head(ByteBuffer out, int flags, int type, int length) {
+    private static ByteBuffer writeHeader(ByteBuffer out, int flags, int type, int length) {
         return length > 255
                 ? out.put((byte) (flags | EXTENDED_LENGTH)).put((byte) type).putShort((short) length)
                 : out.put((byte) flags).put((byte) type).put((byte) length);

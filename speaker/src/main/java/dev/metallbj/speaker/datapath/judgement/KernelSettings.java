@@ -11,10 +11,10 @@ public record KernelSettings(int arpIgnore, int rpFilter) {
     /** What is not known is not accused. */
     public static final KernelSettings HARMLESS = new KernelSettings(8, 0);
 
-    private static final int OF_THE_INTERFACE = 1;
-    private static final int OF_THE_INTERFACE_AND_NETWORK = 2;
-    private static final int NOT_OF_SCOPE_HOST = 3;
-    private static final int NOTHING = 8;
+    private static final int INTERFACE_ONLY = 1;
+    private static final int INTERFACE_AND_SUBNET = 2;
+    private static final int EXCEPT_HOST_SCOPE = 3;
+    private static final int IGNORE_ALL = 8;
     private static final int STRICT = 1;
 
     boolean isStrict() {
@@ -27,11 +27,11 @@ public record KernelSettings(int arpIgnore, int rpFilter) {
      * @param onThisInterface whether it is an address of the interface asked on
      * @param onLoopback whether it is one of {@code lo}, which has scope host unless somebody says otherwise
      */
-    boolean answers(boolean onThisInterface, boolean onLoopback) {
+    boolean replies(boolean onThisInterface, boolean onLoopback) {
         return switch (arpIgnore) {
-            case OF_THE_INTERFACE, OF_THE_INTERFACE_AND_NETWORK -> onThisInterface;
-            case NOT_OF_SCOPE_HOST -> !onLoopback;
-            case NOTHING -> false;
+            case INTERFACE_ONLY, INTERFACE_AND_SUBNET -> onThisInterface;
+            case EXCEPT_HOST_SCOPE -> !onLoopback;
+            case IGNORE_ALL -> false;
             default -> true;
         };
     }

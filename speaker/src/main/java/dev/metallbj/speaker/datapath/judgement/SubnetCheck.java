@@ -32,7 +32,7 @@ public final class SubnetCheck {
             String node,
             Map<String, List<IpAddress>> announced,
             Map<NetworkDigest, String> otherSubnets,
-            Routes routes) {
+            KernelRoutes routes) {
         Map<IpFamily, Set<Integer>> prefixLengths = otherSubnets.keySet().stream()
                 .collect(Collectors.groupingBy(
                         NetworkDigest::family, Collectors.mapping(NetworkDigest::prefixLength, Collectors.toSet())));

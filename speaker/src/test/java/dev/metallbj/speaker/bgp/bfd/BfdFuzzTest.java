@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Seeded mutations of a control packet; {@code -Dfuzz.inputs=N} sets how many. */
 class BfdFuzzTest {
     @Test
-    void whateverComesItSendsValidPacketsAndNeverSpins() {
+    void mutatedPacketsNeverCauseInvalidOutputOrABusyLoop() {
         Random random = new Random(5880);
         BfdSession session =
                 new BfdSession(new BfdProfile("bfd", 100, 100, 3, false, false, 254), 1, true, random::nextDouble, 0);

@@ -21,14 +21,14 @@ class BfdSessionTest {
     private BfdSession ours = session(FAST, 1, false);
 
     @Test
-    void itComesUpAndSendsAtTheAgreedPace() {
+    void aSessionComesUpAndSendsAtTheNegotiatedInterval() {
         run(10, true);
-        assertTrue(ours.isUp() && router.isUp() && ours.isSettled());
+        assertTrue(ours.isUp() && router.isUp() && ours.hasConfirmedIntervals());
         assertEquals(116, run(10_000, true), 17);
     }
 
     @Test
-    void silenceIsNoticedAfterTheDetectionTimeAndNoSooner() {
+    void aFailureIsDetectedAfterTheDetectionTimeAndNoSooner() {
         run(1000, true);
         run(199, false);
         assertTrue(ours.isUp());
@@ -40,7 +40,7 @@ class BfdSessionTest {
     }
 
     @Test
-    void aPassiveOneWaitsForTheRouter() {
+    void aPassiveSessionWaitsForTheRouter() {
         ours = session(new BfdProfile("passive", 100, 100, 3, false, true, 254), 1, false);
         assertEquals(0, run(5000, false));
         run(1100, true);
@@ -48,7 +48,7 @@ class BfdSessionTest {
     }
 
     @Test
-    void aRouterThatSwitchesItOffIsNoFailure() {
+    void adminDownFromTheRouterIsNotAFailure() {
         run(1000, true);
         router.shutDown();
         run(5000, true);
@@ -67,12 +67,12 @@ class BfdSessionTest {
     }
 
     @Test
-    void theNextProcessGoesOnWithTheSession() {
+    void theNextProcessResumesTheSession() {
         run(1000, true);
         ours.slowDown(Duration.ofSeconds(90));
-        assertFalse(ours.isSettled());
+        assertFalse(ours.hasConfirmedIntervals());
         run(5, true);
-        assertTrue(ours.isSettled());
+        assertTrue(ours.hasConfirmedIntervals());
         run(80_000, false);
         ours = session(FAST, 1, true);
         run(200, true);

@@ -59,7 +59,7 @@ class BgpAnnounceVectorsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> cases() {
+    Stream<DynamicTest> routesMatchMetalLb() {
         return VectorCases.of("bgp-announce.json")
                 .valueStream()
                 .map(one -> dynamicTest(

@@ -53,7 +53,7 @@ class RouteTableTest {
     }
 
     @Test
-    void anAggregateGoesWithItsLastService() {
+    void anAggregateIsWithdrawnWithItsLastService() {
         table.put("two", decide(POOLS, "192.0.2.2"));
         table.put("one", new RouteDecision.Withhold("serviceDeleted"));
         assertEquals(Set.of("router"), byPeer().keySet());
@@ -77,14 +77,14 @@ class RouteTableTest {
     }
 
     @Test
-    void inAClashTheHigherPreferenceWinsAndCommunitiesAreUnited() {
+    void inAConflictTheHigherPreferenceWinsAndCommunitiesAreMerged() {
         assertEquals(
                 Map.of(
                         "router",
                         new PathAttributes(
                                 200, List.of(CommunityValue.standard(1, 50), CommunityValue.standard(1, 200)))),
                 byPeer());
-        assertEquals(Set.of("high", "low"), table.clashing(table.get("one").orElseThrow()));
+        assertEquals(Set.of("high", "low"), table.conflicting(table.get("one").orElseThrow()));
     }
 
     @Test
@@ -94,13 +94,13 @@ class RouteTableTest {
     }
 
     @Test
-    void theLocalDelayBeginsAnewWhenTheEndpointWentMeanwhile() {
+    void theLocalDelayRestartsIfTheEndpointDisappears() {
         LocalDelay delay = new LocalDelay(Duration.ofNanos(10));
-        assertTrue(delay.holdsBack("one", true, 0));
-        assertFalse(delay.holdsBack("one", false, 5));
-        assertTrue(delay.holdsBack("one", true, 12));
-        assertFalse(delay.holdsBack("one", true, 22));
-        assertFalse(new LocalDelay(Duration.ZERO).holdsBack("one", true, 0));
+        assertTrue(delay.shouldDelay("one", true, 0));
+        assertFalse(delay.shouldDelay("one", false, 5));
+        assertTrue(delay.shouldDelay("one", true, 12));
+        assertFalse(delay.shouldDelay("one", true, 22));
+        assertFalse(new LocalDelay(Duration.ZERO).shouldDelay("one", true, 0));
     }
 
     private Map<String, PathAttributes> byPeer() {

@@ -33,13 +33,14 @@ class BgpWireVectorsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> cases() {
+    Stream<DynamicTest> messagesMatchMetalLbAndRealRouters() {
         return VectorCases.of("bgp-wire.json")
                 .valueStream()
                 .map(one -> dynamicTest(one.path("id").asText(), () -> {
                     switch (one.path("kind").asText()) {
                         case "open" -> open(one.path("input"), one);
-                        case "keepalive" -> assertEquals(one.path("hex").asText(), Conversation.hex(Message.KEEPALIVE));
+                        case "keepalive" ->
+                            assertEquals(one.path("hex").asText(), SessionFixture.hex(Message.KEEPALIVE));
                         case "update" -> update(one.path("input"), one);
                         case "withdraw" -> withdraw(one);
                         case "received" -> received(one);
@@ -55,14 +56,14 @@ class BgpWireVectorsTest {
                 asn,
                 input.path("holdTime").asInt() & 0xffff,
                 IpAddress.parse(input.path("routerID").asText()).v4Bits(),
-                List.of(Conversation.MODERN.get(0), Conversation.MODERN.get(1), new Capability.FourOctetAsn(asn)));
-        assertEquals(one.path("hex").asText(), Conversation.hex(open.message()));
+                List.of(SessionFixture.MODERN.get(0), SessionFixture.MODERN.get(1), new Capability.FourOctetAsn(asn)));
+        assertEquals(one.path("hex").asText(), SessionFixture.hex(open.message()));
         assertEquals(open, Open.read(open.message()));
 
         // Intended difference: MetalLB's OPEN always offers both families, and ours only those that the session
         // carries.
         Open metalLb = Open.read(new MessageReader().next(bytes(one)).orElseThrow());
-        Open ours = Open.read(new Conversation(Conversation.peer("", false, false, false))
+        Open ours = Open.read(new SessionFixture(SessionFixture.peer("", false, false, false))
                 .connect()
                 .sent()
                 .getFirst());
@@ -71,7 +72,7 @@ class BgpWireVectorsTest {
     }
 
     private static void update(JsonNode input, JsonNode one) {
-        Cidr prefix = Conversation.prefix(input.path("prefix").asText());
+        Cidr prefix = SessionFixture.prefix(input.path("prefix").asText());
         UpdateWriter writer = new UpdateWriter(
                 prefix.base().family(),
                 input.path("asn").asLong(),
@@ -101,7 +102,7 @@ class BgpWireVectorsTest {
     }
 
     private static void withdraw(JsonNode one) {
-        UpdateWriter writer = new UpdateWriter(IpFamily.IPV4, 1, false, true, List.of(Conversation.LOCAL.address()));
+        UpdateWriter writer = new UpdateWriter(IpFamily.IPV4, 1, false, true, List.of(SessionFixture.LOCAL.address()));
         JsonNode input = one.at("/input/prefixes");
         // A number stands for more than MetalLB can write.
         List<Cidr> prefixes = input.isNumber()
@@ -109,7 +110,7 @@ class BgpWireVectorsTest {
                         .mapToObj(i -> new Cidr(IpAddress.ofV4(i), 32))
                         .toList()
                 : input.valueStream()
-                        .map(text -> Conversation.prefix(text.asText()))
+                        .map(text -> SessionFixture.prefix(text.asText()))
                         .toList();
         assertEquals(
                 one.has("hex") ? new RouterTable().read(bytes(one)).withdrawn : prefixes,
@@ -117,30 +118,31 @@ class BgpWireVectorsTest {
     }
 
     private static void received(JsonNode one) {
-        Conversation talk = Conversation.inOpenSent();
-        talk.session.received(bytes(one), talk.now);
-        String outcome = switch (talk.session.state()) {
+        SessionFixture fixture = SessionFixture.inOpenSent();
+        fixture.session.received(bytes(one), fixture.now);
+        String outcome = switch (fixture.session.state()) {
             case OPEN_CONFIRM -> "accept";
             case OPEN_SENT -> "wait for more";
-            default -> talk.outcome();
+            default -> fixture.outcome();
         };
         assertEquals(one.path("rfc").asText(), outcome);
     }
 
     private static void conversation(JsonNode one) {
-        Conversation talk = Conversation.inOpenSent();
+        SessionFixture fixture = SessionFixture.inOpenSent();
         for (JsonNode message : one.path("messages")) {
             if (message.path("from").asText().equals("router")
                     && message.has("hex")
-                    && talk.session.state().isConnected()) {
-                talk.session.received(bytes(message), talk.now);
+                    && fixture.session.state().isConnected()) {
+                fixture.session.received(bytes(message), fixture.now);
                 assertEquals(
-                        message.at("/decoded/type").asText().equals("NOTIFICATION") ? "close" : "open", talk.outcome());
+                        message.at("/decoded/type").asText().equals("NOTIFICATION") ? "close" : "open",
+                        fixture.outcome());
             }
         }
     }
 
     private static ByteBuffer bytes(JsonNode one) {
-        return Conversation.bytes(one.path("hex").asText());
+        return SessionFixture.bytes(one.path("hex").asText());
     }
 }

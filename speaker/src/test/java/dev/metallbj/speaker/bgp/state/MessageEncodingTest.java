@@ -26,18 +26,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MessageEncodingTest {
     private static final String ORIGIN = "400101 00";
     private static final String NEXT_HOP = "400304 cb007105";
-    private static final List<Cidr> PREFIX = List.of(Conversation.prefix("192.0.2.128/25"));
+    private static final List<Cidr> PREFIX = List.of(SessionFixture.prefix("192.0.2.128/25"));
     private static final String NLRI = "19 c0000280";
 
     @Test
-    void keepalive() {
+    void aKeepaliveIsOnlyAHeader() {
         assertMessage("0013 04", Message.KEEPALIVE);
     }
 
     /** An ASN above 65535 is replaced by AS_TRANS (5ba0) in the fixed part. */
     @ParameterizedTest
     @CsvSource({"64496, fbf0, 0000fbf0", "65540, 5ba0, 00010004"})
-    void open(long asn, String twoOctets, String fourOctets) {
+    void anOpenCarriesTheAsnInBothWidths(long asn, String twoOctets, String fourOctets) {
         Open open = new Open(
                 asn,
                 45,
@@ -96,7 +96,7 @@ class MessageEncodingTest {
         List<CommunityValue> communities = IntStream.range(0, count)
                 .mapToObj(i -> CommunityValue.standard(64496, i))
                 .toList();
-        String update = Conversation.hex(
+        String update = SessionFixture.hex(
                 writer(false, true).announce(PREFIX, 100, communities).getFirst());
         assertTrue(update.contains(header + "fbf00000fbf00001"), update);
     }
@@ -104,7 +104,7 @@ class MessageEncodingTest {
     @Test
     void withdrawnPrefixesOmitTrailingZeroBytes() {
         List<Cidr> prefixes = Stream.of("198.18.0.0/15", "203.0.113.0/24", "192.0.2.9/32")
-                .map(Conversation::prefix)
+                .map(SessionFixture::prefix)
                 .toList();
         assertMessage(
                 "0023 02 000c 0fc612 18cb0071 20c0000209 0000",
@@ -116,11 +116,11 @@ class MessageEncodingTest {
     }
 
     private static Open readOpen(String afterMarker) throws BadMessageException {
-        ByteBuffer bytes = Conversation.bytes("ff".repeat(16) + afterMarker.replace(" ", ""));
+        ByteBuffer bytes = SessionFixture.bytes("ff".repeat(16) + afterMarker.replace(" ", ""));
         return Open.read(new MessageReader().next(bytes).orElseThrow());
     }
 
     private static void assertMessage(String afterMarker, Message message) {
-        assertEquals("ff".repeat(16) + afterMarker.replace(" ", ""), Conversation.hex(message));
+        assertEquals("ff".repeat(16) + afterMarker.replace(" ", ""), SessionFixture.hex(message));
     }
 }

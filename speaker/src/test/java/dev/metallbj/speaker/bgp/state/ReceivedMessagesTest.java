@@ -19,7 +19,7 @@ class ReceivedMessagesTest {
     private static final int NOTIFICATION = 3;
     private static final int ROUTE_REFRESH = 5;
 
-    private final Conversation conversation = Conversation.inOpenSent();
+    private final SessionFixture conversation = SessionFixture.inOpenSent();
     private final Session session = conversation.session;
 
     /** The fields are version, ASN, hold time, identifier and parameters. The expected ASN is 64513 (fc01). */
@@ -90,7 +90,7 @@ class ReceivedMessagesTest {
 
     @Test
     void updateBeforeKeepaliveIsAStateMachineError() {
-        conversation.receive(Conversation.open(45));
+        conversation.receive(SessionFixture.open(45));
         receive(UPDATE, "0000 0000");
         assertEquals("5/2", conversation.outcome());
     }
@@ -118,7 +118,7 @@ class ReceivedMessagesTest {
         "0609 0603, 6/3",
         "6363, 99/99"
     })
-    void aNotificationIsReportedAndNeverAnswered(String body, String code) {
+    void aNotificationIsReportedAndGetsNoReply(String body, String code) {
         receive(NOTIFICATION, body);
         assertEquals("close", conversation.outcome());
         assertTrue(session.reason().contains(code), session.reason());
@@ -138,6 +138,6 @@ class ReceivedMessagesTest {
     }
 
     private void receive(String hex) {
-        session.received(Conversation.bytes(hex.replace(" ", "")), conversation.now);
+        session.received(SessionFixture.bytes(hex.replace(" ", "")), conversation.now);
     }
 }

@@ -18,14 +18,15 @@ import org.junit.jupiter.api.Test;
 
 /** Seeded mutations of what a router sends, in pieces of any size; {@code -Dfuzz.inputs=N} sets how many. */
 class SessionFuzzTest {
-    private static final Cidr PREFIX = Conversation.prefix("198.51.100.7/32");
+    private static final Cidr PREFIX = SessionFixture.prefix("198.51.100.7/32");
 
     @Test
-    void nothingButTheSessionIsLost() {
+    void mutatedMessagesNeverPreventTheNextSession() {
         byte[] good = HexFormat.of()
-                .parseHex(Conversation.hex(Conversation.open(90)) + Conversation.hex(Message.KEEPALIVE)
-                        + Conversation.hex(UpdateWriter.endOfRib(IpFamily.IPV6)) + "ff".repeat(16) + "00170500010001"
-                        + Conversation.hex(Notification.shutdown("maintenance").message()));
+                .parseHex(SessionFixture.hex(SessionFixture.open(90)) + SessionFixture.hex(Message.KEEPALIVE)
+                        + SessionFixture.hex(UpdateWriter.endOfRib(IpFamily.IPV6)) + "ff".repeat(16) + "00170500010001"
+                        + SessionFixture.hex(
+                                Notification.shutdown("maintenance").message()));
         Random random = new Random(179);
         Set<String> outcomes = new TreeSet<>();
         for (int i = Integer.getInteger("fuzz.inputs", 10_000); i > 0; i--) {
@@ -33,18 +34,18 @@ class SessionFuzzTest {
             for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(random.nextBoolean() ? 256 : 10);
             }
-            Conversation talk = Conversation.inOpenSent();
-            talk.session.route(PREFIX, Conversation.PLAIN);
+            SessionFixture fixture = SessionFixture.inOpenSent();
+            fixture.session.route(PREFIX, SessionFixture.PLAIN);
             for (int at = 0, length; at < bytes.length; at += length) {
                 length = 1 + random.nextInt(bytes.length - at);
-                talk.session.received(ByteBuffer.wrap(bytes, at, length), talk.now);
+                fixture.session.received(ByteBuffer.wrap(bytes, at, length), fixture.now);
             }
-            outcomes.add(talk.outcome());
-            talk.session.disconnected(talk.now);
+            outcomes.add(fixture.outcome());
+            fixture.session.disconnected(fixture.now);
             assertEquals(
                     Set.of(PREFIX),
                     new RouterTable()
-                            .readAll(talk.connect().establish(90).sent())
+                            .readAll(fixture.connect().establish(90).sent())
                             .routes
                             .keySet());
         }

@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.bgp.state;
 
-import static dev.metallbj.speaker.bgp.state.Conversation.SECOND;
+import static dev.metallbj.speaker.bgp.state.SessionFixture.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,31 +22,31 @@ class SessionWeekTest {
     private static final long WEEK = Duration.ofDays(7).toNanos();
     private static final int HOLD = 9;
 
-    private final Conversation talk = new Conversation(Conversation.peer("", false));
-    private final Session session = talk.session;
+    private final SessionFixture fixture = new SessionFixture(SessionFixture.peer("", false));
+    private final Session session = fixture.session;
     private final RouterTable router = new RouterTable();
     private final Set<Cidr> wanted = new HashSet<>();
     private long outageUntil;
-    private long troubleAt;
-    private long heardAt;
+    private long faultAt;
+    private long receivedAt;
     private int sessions;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void theRouterHasWhatIsWantedSoonAfterEveryTrouble(long seed) {
+    void theRouterConvergesSoonAfterEveryFault(long seed) {
         Random random = new Random(seed);
-        while (talk.now < WEEK) {
-            talk.toNextDue();
+        while (fixture.now < WEEK) {
+            fixture.toNextDue();
             disturb(random);
-            boolean passes = talk.now >= outageUntil;
-            carryOut(passes);
+            boolean passes = fixture.now >= outageUntil;
+            applyEffects(passes);
             if (passes) {
-                answer();
+                respond();
             }
-            if (talk.now - Math.max(troubleAt, outageUntil) > 45 * SECOND) {
+            if (fixture.now - Math.max(faultAt, outageUntil) > 45 * SECOND) {
                 assertEquals(SessionState.ESTABLISHED, session.state());
                 assertEquals(wanted, router.routes.keySet());
-                assertTrue(talk.now - heardAt <= HOLD * SECOND / 3, "keepalives are on time");
+                assertTrue(fixture.now - receivedAt <= HOLD * SECOND / 3, "keepalives are on time");
             }
         }
         assertTrue(sessions > 500, "sessions: " + sessions);
@@ -55,46 +55,46 @@ class SessionWeekTest {
     private void disturb(Random random) {
         int what = random.nextInt(1000);
         switch (what) {
-            case 0, 1 -> outageUntil = talk.now + random.nextLong(what == 0 ? 300 * SECOND : 8 * SECOND);
-            case 2 -> talk.now += random.nextLong(600 * SECOND);
-            case 3 -> session.disconnected(talk.now);
-            case 4 -> talk.receive(Notification.of(ErrorCode.RESET).message());
-            case 5 -> session.pathDown(talk.now);
-            case 6 -> session.configure(Conversation.peer("p" + random.nextInt(), false), talk.now);
+            case 0, 1 -> outageUntil = fixture.now + random.nextLong(what == 0 ? 300 * SECOND : 8 * SECOND);
+            case 2 -> fixture.now += random.nextLong(600 * SECOND);
+            case 3 -> session.disconnected(fixture.now);
+            case 4 -> fixture.receive(Notification.of(ErrorCode.RESET).message());
+            case 5 -> session.pathDown(fixture.now);
+            case 6 -> session.configure(SessionFixture.peer("p" + random.nextInt(), false), fixture.now);
             default -> {
                 if (what < 200) {
                     Cidr prefix =
-                            Conversation.prefix((random.nextBoolean() ? "198.51.100.%d/32" : "2001:db8:100::%d/128")
+                            SessionFixture.prefix((random.nextBoolean() ? "198.51.100.%d/32" : "2001:db8:100::%d/128")
                                     .replace("%d", "" + random.nextInt(8)));
                     boolean comes = !wanted.remove(prefix) && wanted.add(prefix);
-                    session.route(prefix, Conversation.PLAIN.filter(_ -> comes));
+                    session.route(prefix, SessionFixture.PLAIN.filter(_ -> comes));
                 }
                 return;
             }
         }
-        troubleAt = talk.now;
+        faultAt = fixture.now;
     }
 
-    private void carryOut(boolean passes) {
-        if (talk.effects().stream().anyMatch(Effect.Close.class::isInstance)) {
+    private void applyEffects(boolean passes) {
+        if (fixture.effects().stream().anyMatch(Effect.Close.class::isInstance)) {
             router.routes.clear();
         }
         if (session.state() == SessionState.CONNECT && passes) {
-            session.connected(Conversation.LOCAL, talk.now);
+            session.connected(SessionFixture.LOCAL, fixture.now);
         } else if (session.state() == SessionState.CONNECT) {
-            session.dialFailed(Effect.Kind.REFUSED, "no answer", talk.now);
+            session.dialFailed(Effect.Kind.REFUSED, "no answer", fixture.now);
         }
     }
 
-    private void answer() {
-        for (List<Message> sent = talk.sent(); !sent.isEmpty(); sent = talk.sent()) {
+    private void respond() {
+        for (List<Message> sent = fixture.sent(); !sent.isEmpty(); sent = fixture.sent()) {
             router.readAll(sent);
             if (sent.getFirst().type() == MessageType.OPEN) {
                 sessions++;
-                talk.receive(Conversation.open(HOLD));
+                fixture.receive(SessionFixture.open(HOLD));
             } else if (sent.getFirst().type() == MessageType.KEEPALIVE) {
-                heardAt = talk.now;
-                talk.receive(Message.KEEPALIVE);
+                receivedAt = fixture.now;
+                fixture.receive(Message.KEEPALIVE);
             }
         }
     }

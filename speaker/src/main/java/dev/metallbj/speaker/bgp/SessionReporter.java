@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Tells users what happens to sessions: log, Events on the BGPPeer, and BGPSessionState. Is told on the sessions' thread, and works on another. */
-final class SessionLog implements PeerListener {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionLog.class);
+final class SessionReporter implements PeerListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionReporter.class);
 
-    private record Seen(PeerStatus status, Instant since) {}
+    private record TrackedSession(PeerStatus status, Instant since) {}
 
     private final String node;
     private final Executor thread;
@@ -37,9 +37,9 @@ final class SessionLog implements PeerListener {
     private final BgpStatuses statuses;
     private final SpeakerReports reports;
     private final Runnable onChange;
-    private final Map<String, Seen> sessions = new HashMap<>();
+    private final Map<String, TrackedSession> sessions = new HashMap<>();
 
-    SessionLog(
+    SessionReporter(
             String node,
             Executor thread,
             BgpCaches caches,
@@ -57,23 +57,25 @@ final class SessionLog implements PeerListener {
     }
 
     /** Whether the first attempt with the peer has ended, well or not. */
-    boolean wasTried(Peer peer) {
-        Seen seen = sessions.get(peer.name());
-        return seen != null && (seen.status().isUp() || !seen.status().reason().isEmpty());
+    boolean wasAttempted(Peer peer) {
+        TrackedSession tracked = sessions.get(peer.name());
+        return tracked != null
+                && (tracked.status().isUp() || !tracked.status().reason().isEmpty());
     }
 
     @Override
     public void changed(PeerStatus status) {
         thread.execute(() -> {
             Peer peer = status.peer();
-            Seen before = sessions.get(peer.name());
+            TrackedSession before = sessions.get(peer.name());
             if (before == null) {
-                about(peer, LOG.atInfo().addKeyValue("event", "peerAdded")).log("BGP peer added, connecting");
+                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerAdded"))
+                        .log("BGP peer added, connecting");
             }
             if (before == null
                     || before.status().state() != status.state()
                     || before.status().bfdUp() != status.bfdUp()) {
-                about(peer, LOG.atDebug().addKeyValue("event", "sessionState"))
+                withPeerKeys(peer, LOG.atDebug().addKeyValue("event", "sessionState"))
                         .addKeyValue(
                                 "from",
                                 (before == null
@@ -86,14 +88,14 @@ final class SessionLog implements PeerListener {
                         .log("the state of the BGP or BFD session changed");
             }
             if (status.isUp() && (before == null || before.status().announced() != status.announced())) {
-                about(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
+                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
                         .addKeyValue("numAds", status.announced())
                         .log("routes sent to the BGP peer");
             }
             Instant since = before != null && before.status().isUp() == status.isUp()
                     ? before.since()
                     : Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            sessions.put(peer.name(), new Seen(status, since));
+            sessions.put(peer.name(), new TrackedSession(status, since));
             // Attempts that fail for the same reason are no news, and would be written for ever.
             SessionState state = status.reason().isEmpty() ? status.state() : SessionState.ACTIVE;
             statuses.session(new BgpStatuses.SessionFacts(
@@ -109,35 +111,35 @@ final class SessionLog implements PeerListener {
         thread.execute(() -> {
             switch (report.kind()) {
                 case UP ->
-                    say(
+                    emit(
                             peer,
                             LOG.atInfo().addKeyValue("event", "sessionUp"),
                             EventRecorder.Type.NORMAL,
                             "SessionUp",
                             "is up: " + text);
                 case ENDED ->
-                    say(
+                    emit(
                             peer,
                             LOG.atInfo().addKeyValue("event", "sessionDown"),
                             EventRecorder.Type.NORMAL,
                             "SessionDown",
                             "was closed: " + text);
                 case DOWN ->
-                    say(
+                    emit(
                             peer,
                             LOG.atWarn().addKeyValue("event", "sessionDown"),
                             EventRecorder.Type.WARNING,
                             "SessionDown",
                             "is down: " + text);
                 case REFUSED ->
-                    say(
+                    emit(
                             peer,
                             LOG.atWarn().addKeyValue("event", "sessionRefused"),
                             EventRecorder.Type.WARNING,
                             "SessionRefused",
                             "cannot be established: " + text);
                 case EXISTS ->
-                    say(
+                    emit(
                             peer,
                             LOG.atWarn().addKeyValue("event", "sessionExists"),
                             EventRecorder.Type.WARNING,
@@ -145,7 +147,7 @@ final class SessionLog implements PeerListener {
                             "was not started: " + text);
 
                 case NOTIFICATION ->
-                    about(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
+                    withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
                             .addKeyValue("code", text)
                             .log("the BGP peer sent a NOTIFICATION");
             }
@@ -158,7 +160,7 @@ final class SessionLog implements PeerListener {
             sessions.remove(peer.name());
             publishWarnings();
             statuses.noSession(peer.name());
-            about(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
+            withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
         });
     }
 
@@ -166,7 +168,7 @@ final class SessionLog implements PeerListener {
     private void reportWarnings(Peer peer, List<SessionWarning> before, List<SessionWarning> now) {
         for (SessionWarning warning : now) {
             if (!before.contains(warning)) {
-                say(
+                emit(
                         peer,
                         LOG.atWarn().addKeyValue("event", "sessionDegraded"),
                         EventRecorder.Type.WARNING,
@@ -182,7 +184,7 @@ final class SessionLog implements PeerListener {
     private void publishWarnings() {
         List<Problem> problems = new ArrayList<>();
         // A ConfigurationState holds one problem for each kind and subject.
-        sessions.forEach((peer, seen) -> seen.status().warnings().stream()
+        sessions.forEach((peer, tracked) -> tracked.status().warnings().stream()
                 .collect(Collectors.groupingBy(SessionWarning::reason))
                 .forEach((reason, warnings) -> problems.add(new Problem(
                         Severity.WARNING,
@@ -198,13 +200,13 @@ final class SessionLog implements PeerListener {
         return Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
     }
 
-    private void say(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, String reason, String what) {
+    private void emit(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, String reason, String what) {
         String message = "the BGP session of node \"" + node + "\" " + what;
-        about(peer, line).log(message);
+        withPeerKeys(peer, line).log(message);
         caches.peer(peer.name()).ifPresent(object -> events.record(object, type, reason, message));
     }
 
-    private static LoggingEventBuilder about(Peer peer, LoggingEventBuilder line) {
+    private static LoggingEventBuilder withPeerKeys(Peer peer, LoggingEventBuilder line) {
         return line.addKeyValue("peer", peer.transport().toString()).addKeyValue("name", peer.name());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
  * @param families that both sides offer
  * @param writers for those of them that this node has a next hop for
  */
-record Agreement(Duration hold, List<IpFamily> families, Map<IpFamily, UpdateWriter> writers, boolean gracefulRestart) {
-    static final Agreement NONE = new Agreement(Duration.ZERO, List.of(), Map.of(), false);
+record NegotiatedParameters(
+        Duration hold, List<IpFamily> families, Map<IpFamily, UpdateWriter> writers, boolean gracefulRestart) {
+    static final NegotiatedParameters NONE = new NegotiatedParameters(Duration.ZERO, List.of(), Map.of(), false);
 }

@@ -4,11 +4,11 @@ import dev.metallbj.config.bgp.BfdProfile;
 import org.jspecify.annotations.Nullable;
 
 /** Checks one {@link BFDProfile} and turns it into its immutable form. */
-final class ProfileReader {
-    private ProfileReader() {}
+final class BfdProfileReader {
+    private BfdProfileReader() {}
 
     /** The profile, of use only if there is no problem. */
-    static BfdProfile read(BFDProfile resource, Fields fields) {
+    static BfdProfile read(BFDProfile resource, FieldValidator fields) {
         BFDProfile.Spec spec = resource.getSpec();
         interval("spec.echoInterval", spec.echoInterval(), fields);
         if (spec.echoMode()) {
@@ -27,7 +27,7 @@ final class ProfileReader {
                 (int) fields.number("spec.minimumTtl", spec.minimumTtl(), 1, 254, 254));
     }
 
-    private static int interval(String field, @Nullable Long millis, Fields fields) {
+    private static int interval(String field, @Nullable Long millis, FieldValidator fields) {
         return (int) fields.number(field, millis, 10, 60_000, 300);
     }
 }

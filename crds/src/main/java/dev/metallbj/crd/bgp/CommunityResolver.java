@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names that {@link Community} objects define, and what a text in an advertisement means with them. */
-final class CommunityNames {
+final class CommunityResolver {
     private static final Pattern STANDARD = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
     private static final Pattern LARGE = Pattern.compile("large:(\\d{1,18}):(\\d{1,18}):(\\d{1,18})");
-    private static final String NO_COMMUNITY =
+    private static final String INVALID_COMMUNITY =
             "is not a valid community; use two numbers up to 65535, such as 64512:100, or large: followed"
                     + " by three numbers up to 4294967295, such as large:64512:1:2";
 
@@ -30,19 +30,19 @@ final class CommunityNames {
     private final Map<String, Definition> defined = new HashMap<>();
 
     /** The first definition of a name holds. A bad entry does not spoil the others of its object. */
-    void define(Community resource, Fields fields) {
+    void define(Community resource, FieldValidator fields) {
         List<Community.Alias> aliases = resource.getSpec().communities();
         for (int i = 0; i < aliases.size(); i++) {
             Community.Alias alias = aliases.get(i);
             String field = "spec.communities[" + i + "]";
             Optional<CommunityValue> value = parse(Blanks.trim(alias.value()));
             if (value.isEmpty()) {
-                fields.refuse(field + ".value", alias.value(), NO_COMMUNITY);
+                fields.reject(field + ".value", alias.value(), INVALID_COMMUNITY);
             }
             Definition first =
                     defined.putIfAbsent(Blanks.trim(alias.name()), new Definition(resource.describe(), value));
             if (first != null) {
-                fields.refuse(
+                fields.reject(
                         field + ".name",
                         alias.name(),
                         "is already defined in " + first.object() + "; remove or rename one");
@@ -51,7 +51,7 @@ final class CommunityNames {
     }
 
     /** Empty after a problem was added. A defined name wins over every other reading. */
-    Optional<CommunityValue> resolve(String field, String text, Fields fields) {
+    Optional<CommunityValue> resolve(String field, String text, FieldValidator fields) {
         Definition definition = defined.get(text);
         if (definition != null) {
             if (definition.value().isEmpty()) {
@@ -62,7 +62,7 @@ final class CommunityNames {
         Optional<CommunityValue> value =
                 Optional.ofNullable(WELL_KNOWN.get(text)).or(() -> parse(text));
         if (value.isEmpty() && text.contains(":")) {
-            fields.refuse(field, text, NO_COMMUNITY);
+            fields.reject(field, text, INVALID_COMMUNITY);
         } else if (value.isEmpty()) {
             fields.unresolved(
                     field,
@@ -82,7 +82,7 @@ final class CommunityNames {
         long first = Long.parseLong(parts.group(1));
         long second = Long.parseLong(parts.group(2));
         long third = large ? Long.parseLong(parts.group(3)) : 0;
-        boolean inRange = (first | second | third) <= (large ? Fields.MAX_UINT32 : 0xffff);
+        boolean inRange = (first | second | third) <= (large ? FieldValidator.MAX_UINT32 : 0xffff);
         return inRange ? Optional.of(new CommunityValue(large, first, second, third)) : Optional.empty();
     }
 }

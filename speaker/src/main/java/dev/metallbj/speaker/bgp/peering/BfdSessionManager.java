@@ -24,15 +24,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** The BFD sessions on their sockets (RFC 5881, RFC 5883): one for each pair of addresses, however many peers use it. */
-final class BfdPaths {
+final class BfdSessionManager {
     private static final int SINGLE_HOP_PORT = 3784;
     private static final int MULTI_HOP_PORT = 4784;
     private static final int FIRST_SOURCE_PORT = 49152;
     private static final int SOURCE_PORTS = 16384;
-    private static final int PORTS_TRIED = 64;
+    private static final int MAX_PORT_ATTEMPTS = 64;
 
     /** A flood must not keep the loop from its timers. */
-    private static final int PACKETS_AT_ONCE = 256;
+    private static final int MAX_PACKETS_PER_READ = 256;
 
     private record Port(InetSocketAddress address, String device) {}
 
@@ -41,7 +41,7 @@ final class BfdPaths {
     private record Receiver(DatagramChannel channel, SocketOptions options) {}
 
     /** One session, and who uses it. */
-    final class Watched {
+    final class SharedSession {
         final BfdSession session;
         private final Key key;
         private final DatagramChannel sender;
@@ -50,14 +50,15 @@ final class BfdPaths {
         private int minimumTtl = 255;
         private int users;
 
-        private Watched(Key key, Peer peer, BfdProfile profile, long now) throws IOException {
-            CRC32 sum = new CRC32();
-            sum.update(key.port().address().getAddress().getAddress());
-            sum.update(key.router().getAddress());
-            sum.update((key.port().device() + " " + key.port().address().getPort()).getBytes(UTF_8));
+        private SharedSession(Key key, Peer peer, BfdProfile profile, long now) throws IOException {
+            CRC32 checksum = new CRC32();
+            checksum.update(key.port().address().getAddress().getAddress());
+            checksum.update(key.router().getAddress());
+            checksum.update((key.port().device() + " " + key.port().address().getPort()).getBytes(UTF_8));
             this.key = key;
-            this.session = new BfdSession(profile, (int) sum.getValue() | 1, peer.gracefulRestart(), Math::random, now);
-            this.sender = openSender(key, sum.getValue());
+            this.session =
+                    new BfdSession(profile, (int) checksum.getValue() | 1, peer.gracefulRestart(), Math::random, now);
+            this.sender = openSender(key, checksum.getValue());
             this.sent = metrics.bfdSent(peer.transport());
             this.received = metrics.bfdReceived(peer.transport());
         }
@@ -98,7 +99,7 @@ final class BfdPaths {
                 session.shutDown();
                 tick(now);
             }
-            paths.remove(key);
+            sessions.remove(key);
             SessionLoop.close(sender);
             closeIfUnused(key.port());
         }
@@ -106,17 +107,17 @@ final class BfdPaths {
 
     private final Selector selector;
     private final PeerMetrics metrics;
-    private final Map<Key, Watched> paths = new HashMap<>();
+    private final Map<Key, SharedSession> sessions = new HashMap<>();
     private final Map<Port, Receiver> receivers = new HashMap<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(256);
 
-    BfdPaths(Selector selector, PeerMetrics metrics) {
+    BfdSessionManager(Selector selector, PeerMetrics metrics) {
         this.selector = selector;
         this.metrics = metrics;
     }
 
     /** The session for the path, until it is released. */
-    Watched acquire(RouterPath path, Peer peer, BfdProfile profile, long now) throws IOException {
+    SharedSession acquire(RouterPath path, Peer peer, BfdProfile profile, long now) throws IOException {
         // Routers decide in the same way, and both sides must agree because the UDP ports differ.
         boolean multiHop = peer.multiHop() || peer.isInternal() && !path.local().onLink();
         Port port = new Port(
@@ -127,44 +128,45 @@ final class BfdPaths {
             // One socket, and so one limit, for all routers that send to this port.
             receiver(port)
                     .options()
-                    .minimumTtl(on(port).filter(other -> !other.key.equals(key))
+                    .minimumTtl(sessionsOn(port)
+                            .filter(other -> !other.key.equals(key))
                             .mapToInt(other -> other.minimumTtl)
                             .reduce(ttl, Math::min));
-            Watched watched = paths.get(key);
-            if (watched == null) {
-                watched = new Watched(key, peer, profile, now);
-                paths.put(key, watched);
+            SharedSession bfdSession = sessions.get(key);
+            if (bfdSession == null) {
+                bfdSession = new SharedSession(key, peer, profile, now);
+                sessions.put(key, bfdSession);
             }
-            watched.minimumTtl = ttl;
-            watched.session.configure(profile);
-            watched.users++;
-            return watched;
-        } catch (BindException taken) {
+            bfdSession.minimumTtl = ttl;
+            bfdSession.session.configure(profile);
+            bfdSession.users++;
+            return bfdSession;
+        } catch (BindException e) {
             throw new IOException(
-                    "UDP port " + port.address().getPort() + " cannot be opened (" + taken.getMessage() + ")", taken);
+                    "UDP port " + port.address().getPort() + " cannot be opened (" + e.getMessage() + ")", e);
         } finally {
             closeIfUnused(port);
         }
     }
 
     void tick(long now) {
-        paths.values().forEach(watched -> watched.tick(now));
+        sessions.values().forEach(bfdSession -> bfdSession.tick(now));
     }
 
     long nextDue() {
         long due = Long.MAX_VALUE;
-        for (Watched watched : paths.values()) {
-            due = Math.min(due, watched.session.nextDue());
+        for (SharedSession bfdSession : sessions.values()) {
+            due = Math.min(due, bfdSession.session.nextDue());
         }
         return due;
     }
 
-    private Stream<Watched> on(Port port) {
-        return paths.values().stream().filter(one -> one.key.port().equals(port));
+    private Stream<SharedSession> sessionsOn(Port port) {
+        return sessions.values().stream().filter(shared -> shared.key.port().equals(port));
     }
 
     private void closeIfUnused(Port port) {
-        if (on(port).findAny().isEmpty()) {
+        if (sessionsOn(port).findAny().isEmpty()) {
             Optional.ofNullable(receivers.remove(port)).ifPresent(unused -> SessionLoop.close(unused.channel()));
         }
     }
@@ -183,13 +185,13 @@ final class BfdPaths {
     private void receive(Port port, DatagramChannel channel) {
         try {
             for (int i = 0;
-                    i < PACKETS_AT_ONCE && channel.receive(buffer.clear()) instanceof InetSocketAddress from;
+                    i < MAX_PACKETS_PER_READ && channel.receive(buffer.clear()) instanceof InetSocketAddress from;
                     i++) {
-                Watched watched = paths.get(new Key(port, from.getAddress()));
-                if (watched != null) {
-                    watched.received.increment();
+                SharedSession bfdSession = sessions.get(new Key(port, from.getAddress()));
+                if (bfdSession != null) {
+                    bfdSession.received.increment();
                     ControlPacket.read(buffer.flip())
-                            .ifPresent(packet -> watched.session.received(packet, System.nanoTime()));
+                            .ifPresent(packet -> bfdSession.session.received(packet, System.nanoTime()));
                 }
             }
         } catch (IOException _) {
@@ -206,9 +208,9 @@ final class BfdPaths {
                                 new InetSocketAddress(key.port().address().getAddress(), number),
                                 key.port().device()))
                         .channel();
-            } catch (BindException taken) {
-                if (tried == PORTS_TRIED) {
-                    throw taken;
+            } catch (BindException e) {
+                if (tried == MAX_PORT_ATTEMPTS) {
+                    throw e;
                 }
             }
         }
@@ -222,9 +224,9 @@ final class BfdPaths {
             options.minimumTtl(255);
             channel.bind(port.address()).configureBlocking(false);
             return new Receiver(channel, options);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             channel.close();
-            throw failed;
+            throw e;
         }
     }
 }

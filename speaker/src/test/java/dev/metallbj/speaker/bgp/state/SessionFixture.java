@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A session in virtual time, with the test as its router. */
-final class Conversation {
+final class SessionFixture {
     static final long SECOND = 1_000_000_000L;
-    static final LocalEnd LOCAL =
-            new LocalEnd(IpAddress.parse("192.0.2.11"), List.of(IpAddress.parse("2001:db8::11")), true);
+    static final LocalEndpoint LOCAL =
+            new LocalEndpoint(IpAddress.parse("192.0.2.11"), List.of(IpAddress.parse("2001:db8::11")), true);
     static final Optional<PathAttributes> PLAIN = Optional.of(new PathAttributes(100, List.of()));
     static final List<Capability> MODERN = List.of(
             new Capability.Multiprotocol(Optional.of(IpFamily.IPV4)),
@@ -35,7 +35,7 @@ final class Conversation {
     final Session session;
     long now = -5 * SECOND;
 
-    Conversation(Peer peer) {
+    SessionFixture(Peer peer) {
         session = new Session(peer, 1, new Random(1)::nextDouble, now);
     }
 
@@ -59,8 +59,8 @@ final class Conversation {
                 disableMp);
     }
 
-    static Conversation inOpenSent() {
-        return new Conversation(peer("", false)).connect();
+    static SessionFixture inOpenSent() {
+        return new SessionFixture(peer("", false)).connect();
     }
 
     static Message open(int holdSeconds) {
@@ -81,14 +81,14 @@ final class Conversation {
         return HexFormat.of().formatHex(bytes);
     }
 
-    Conversation connect() {
+    SessionFixture connect() {
         toNextDue();
         assertEquals(new Effect.Dial(), effects().getLast());
         session.connected(LOCAL, now);
         return this;
     }
 
-    Conversation establish(int holdSeconds) {
+    SessionFixture establish(int holdSeconds) {
         receive(open(holdSeconds));
         receive(Message.KEEPALIVE);
         assertEquals(SessionState.ESTABLISHED, session.state());

@@ -10,31 +10,31 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 
 /** Opens the TCP connection to a router, and finds out why that fails. Blocks; an interrupt ends it. */
-public final class Dialler {
+public final class TcpConnector {
     /** Three SYNs. */
-    private static final int CONNECT_MILLIS = 3_500;
+    private static final int CONNECT_TIMEOUT_MILLIS = 3_500;
 
-    private static final int PROBE_MILLIS = 1_500;
+    private static final int PROBE_TIMEOUT_MILLIS = 1_500;
 
-    private Dialler() {}
+    private TcpConnector() {}
 
     /**
      * A connected channel that does not block.
      *
      * @throws IOException with what to change
      */
-    public static SocketChannel dial(RouterPath path, Peer.Transport transport) throws IOException {
+    public static SocketChannel connect(RouterPath path, Peer.Transport transport) throws IOException {
         try {
-            return connect(path, transport.port(), transport.password(), CONNECT_MILLIS);
-        } catch (SocketTimeoutException silence) {
-            throw new IOException(explainSilence(path, transport), silence);
-        } catch (SocketException failed) {
-            throw new IOException(explain(failed, path, transport), failed);
+            return connect(path, transport.port(), transport.password(), CONNECT_TIMEOUT_MILLIS);
+        } catch (SocketTimeoutException e) {
+            throw new IOException(explainTimeout(path, transport), e);
+        } catch (SocketException e) {
+            throw new IOException(explain(e, path, transport), e);
         }
     }
 
     /** With a password every unsigned answer is dropped, a refusal too. One attempt without it tells the cases apart. */
-    private static String explainSilence(RouterPath path, Peer.Transport transport) throws IOException {
+    private static String explainTimeout(RouterPath path, Peer.Transport transport) throws IOException {
         String otherwise =
                 "; otherwise check peerAddress, firewalls, and the TTL (multihop, ttl-security) on the router";
         if (transport.password().isEmpty()) {
@@ -44,25 +44,25 @@ public final class Dialler {
                     + otherwise;
         }
         try {
-            connect(path, transport.port(), "", PROBE_MILLIS).close();
+            connect(path, transport.port(), "", PROBE_TIMEOUT_MILLIS).close();
             return "the BGPPeer has a password, but the router has none for "
                     + path.local().address()
                     + ": set it on both sides or on neither";
         } catch (SocketTimeoutException _) {
             return "no response from " + transport + ": the password probably differs from the router's" + otherwise;
-        } catch (SocketException failed) {
-            return explain(failed, path, transport);
+        } catch (SocketException e) {
+            return explain(e, path, transport);
         }
     }
 
-    private static String explain(SocketException failed, RouterPath path, Peer.Transport transport) {
-        return failed instanceof ConnectException
+    private static String explain(SocketException e, RouterPath path, Peer.Transport transport) {
+        return e instanceof ConnectException
                 ? "connection to "
                         + transport
                         + " refused: check peerPort, that BGP is running on the router, and that "
                         + path.local().address()
                         + " is configured there as a neighbor"
-                : "cannot reach " + transport + " (" + failed.getMessage() + "): check peerAddress and the link";
+                : "cannot reach " + transport + " (" + e.getMessage() + "): check peerAddress and the link";
     }
 
     private static SocketChannel connect(RouterPath path, int port, String password, int millis) throws IOException {
@@ -76,9 +76,9 @@ public final class Dialler {
             channel.socket().connect(new InetSocketAddress(path.router(), port), millis);
             channel.configureBlocking(false);
             return channel;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             channel.close();
-            throw failed;
+            throw e;
         }
     }
 }

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.speaker.bgp.socket.Dialler;
-import dev.metallbj.speaker.bgp.socket.ForeignSessions;
+import dev.metallbj.speaker.bgp.socket.ForeignSessionDetector;
 import dev.metallbj.speaker.bgp.socket.RouterPath;
+import dev.metallbj.speaker.bgp.socket.TcpConnector;
 import dev.metallbj.speaker.bgp.state.Effect;
 import dev.metallbj.speaker.bgp.state.Effect.Kind;
-import dev.metallbj.speaker.bgp.state.LocalEnd;
+import dev.metallbj.speaker.bgp.state.LocalEndpoint;
 import dev.metallbj.speaker.bgp.state.Session;
 import dev.metallbj.speaker.bgp.state.SessionState;
 import dev.metallbj.speaker.bgp.state.SessionWarning;
@@ -24,13 +24,13 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /** Carries out what the session with one peer wants, and ties it to its BFD session (RFC 5882). */
-final class Peering {
+final class SessionDriver {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** For the router to confirm BFD's long interval before a restart. */
-    private static final long SLOW_DOWN = Duration.ofSeconds(1).toNanos();
+    private static final long BFD_SLOWDOWN_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
-    private static final long BFD_RETRY = Duration.ofSeconds(5).toNanos();
+    private static final long BFD_RETRY_INTERVAL = Duration.ofSeconds(5).toNanos();
 
     /** How long BFD may stay down on an established session before a warning. It normally needs up to 3 s. */
     private static final long BFD_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
@@ -40,17 +40,17 @@ final class Peering {
             Selector selector,
             Executor loop,
             Executor addressReader,
-            BfdPaths bfd,
+            BfdSessionManager bfd,
             PeerMetrics metrics,
             PeerListener listener) {}
 
     final Session session;
     private final Shared shared;
     private Optional<Thread> attempt = Optional.empty();
-    private Optional<Connection> connection = Optional.empty();
+    private Optional<BgpConnection> connection = Optional.empty();
     private Optional<RouterPath> path = Optional.empty();
-    private Optional<BfdPaths.Watched> bfd = Optional.empty();
-    private Optional<PeerStatus> shown = Optional.empty();
+    private Optional<BfdSessionManager.SharedSession> bfd = Optional.empty();
+    private Optional<PeerStatus> published = Optional.empty();
     private Optional<SessionWarning> bfdStartFailure = Optional.empty();
     private boolean readingAddresses;
     private boolean addressesStale;
@@ -61,7 +61,7 @@ final class Peering {
     private long bfdRetryAt = NEVER;
     private long restartAt = NEVER;
 
-    Peering(Session session, Shared shared) {
+    SessionDriver(Session session, Shared shared) {
         this.session = session;
         this.shared = shared;
     }
@@ -72,12 +72,12 @@ final class Peering {
             return;
         }
         session.configure(next, now);
-        carryOut();
-        if (!PeerMetrics.areAlike(before.transport(), next.transport())) {
-            shared.metrics().forget(before.transport());
+        applyEffects();
+        if (!PeerMetrics.haveSameLabels(before.transport(), next.transport())) {
+            shared.metrics().removeSeries(before.transport());
             path = Optional.empty();
         }
-        watchPath(now);
+        updateBfdSession(now);
     }
 
     /**
@@ -87,32 +87,33 @@ final class Peering {
      */
     void leave(boolean isReplaced, Duration drain, long now) {
         if (isReplaced && session.canRestartGracefully()) {
-            bfd.ifPresent(watched -> watched.session.slowDown(Session.RESTART_TIME));
-            restartAt = now + SLOW_DOWN;
+            bfd.ifPresent(bfdSession -> bfdSession.session.slowDown(Session.RESTART_TIME));
+            restartAt = now + BFD_SLOWDOWN_TIMEOUT;
         } else {
             session.leave(drain, now);
         }
     }
 
     /** Does all that is due; returns whether the session has ended for good. */
-    boolean turn(long now) {
-        followBfd(now);
+    boolean process(long now) {
+        applyBfdState(now);
         if (restartAt != NEVER
                 && (now >= restartAt
-                        || bfd.map(watched -> watched.session.isSettled()).orElse(true))) {
+                        || bfd.map(bfdSession -> bfdSession.session.hasConfirmedIntervals())
+                                .orElse(true))) {
             session.restart();
         }
         session.tick(now);
-        carryOut();
+        applyEffects();
         connection.ifPresent(open -> open.write(now));
-        carryOut();
+        applyEffects();
         if (session.state() != SessionState.IDLE) {
             checkBfdOverdue(now);
-            show();
+            publish();
             return false;
         }
-        bfd.ifPresent(watched -> watched.release(restartAt != NEVER, now));
-        shared.metrics().forget(session.peer().transport());
+        bfd.ifPresent(bfdSession -> bfdSession.release(restartAt != NEVER, now));
+        shared.metrics().removeSeries(session.peer().transport());
         shared.listener().removed(session.peer());
         return true;
     }
@@ -123,7 +124,7 @@ final class Peering {
 
     /** Reacts to a change of the node's interfaces or addresses. */
     void linksChanged(long now) {
-        session.dialSoon(now);
+        session.dialNow(now);
         refreshNextHops();
     }
 
@@ -141,7 +142,7 @@ final class Peering {
         RouterPath current = path.get();
         Peer.Transport transport = session.peer().transport();
         shared.addressReader().execute(() -> {
-            Optional<LocalEnd> local = readLocalEnd(current, transport);
+            Optional<LocalEndpoint> local = readLocalEndpoint(current, transport);
             shared.loop().execute(() -> {
                 readingAddresses = false;
                 if (path.equals(Optional.of(current))) {
@@ -154,9 +155,9 @@ final class Peering {
         });
     }
 
-    private static Optional<LocalEnd> readLocalEnd(RouterPath path, Peer.Transport transport) {
+    private static Optional<LocalEndpoint> readLocalEndpoint(RouterPath path, Peer.Transport transport) {
         try {
-            return path.readLocalEnd(transport);
+            return path.readLocalEndpoint(transport);
         } catch (IOException _) {
             // An interface disappeared during the read, and that change triggers another one.
             return Optional.empty();
@@ -179,13 +180,13 @@ final class Peering {
         List<SessionWarning> warnings = new ArrayList<>(session.warnings());
         bfdStartFailure.ifPresent(warnings::add);
         if (bfdOverdue) {
-            BfdPaths.Watched down = bfd.orElseThrow();
+            BfdSessionManager.SharedSession down = bfd.orElseThrow();
             warnings.add(SessionWarning.bfdDown(down.isMultiHop(), down.port()));
         }
         return warnings;
     }
 
-    private void show() {
+    private void publish() {
         PeerStatus status = new PeerStatus(
                 session.peer(),
                 session.state(),
@@ -194,14 +195,14 @@ final class Peering {
                 session.wantedRoutes(),
                 session.announcedRoutes(),
                 warnings());
-        if (!shown.equals(Optional.of(status))) {
-            shown = Optional.of(status);
-            shared.metrics().show(status);
+        if (!published.equals(Optional.of(status))) {
+            published = Optional.of(status);
+            shared.metrics().publish(status);
             shared.listener().changed(status);
         }
     }
 
-    private void carryOut() {
+    private void applyEffects() {
         for (Optional<Effect> next = session.nextEffect(); next.isPresent(); next = session.nextEffect()) {
             Peer peer = session.peer();
             switch (next.get()) {
@@ -224,37 +225,37 @@ final class Peering {
     private void dial(Peer.Transport transport) {
         try {
             RouterPath found = RouterPath.find(transport);
-            if (ForeignSessions.exist(found, transport.port())) {
-                String why = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
+            if (ForeignSessionDetector.exist(found, transport.port())) {
+                String cause = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
                         + " session from "
                         + found.local().address()
                         + " to "
                         + transport.router()
                         + ", which a second session would disrupt: the speaker connects once that session"
                         + " ends; to run both, use a different sourceAddress";
-                tell(now -> session.dialFailed(Kind.EXISTS, why, now), () -> {});
+                postToLoop(now -> session.dialFailed(Kind.EXISTS, cause, now), () -> {});
                 return;
             }
-            tell(
+            postToLoop(
                     now -> {
                         path = Optional.of(found);
-                        watchPath(now);
+                        updateBfdSession(now);
                     },
                     () -> {});
-            SocketChannel channel = Dialler.dial(found, transport);
-            tell(now -> connected(channel, found, now), () -> SessionLoop.close(channel));
-        } catch (IOException | RuntimeException failed) {
-            String why = requireNonNullElse(failed.getMessage(), failed.toString());
-            tell(now -> session.dialFailed(Kind.REFUSED, why, now), () -> {});
+            SocketChannel channel = TcpConnector.connect(found, transport);
+            postToLoop(now -> connected(channel, found, now), () -> SessionLoop.close(channel));
+        } catch (IOException | RuntimeException e) {
+            String cause = requireNonNullElse(e.getMessage(), e.toString());
+            postToLoop(now -> session.dialFailed(Kind.REFUSED, cause, now), () -> {});
         }
     }
 
     /** Brings news of the calling attempt to the loop. */
-    private void tell(LongConsumer news, Runnable ifAbandoned) {
+    private void postToLoop(LongConsumer result, Runnable ifAbandoned) {
         Optional<Thread> caller = Optional.of(Thread.currentThread());
         shared.loop().execute(() -> {
             if (attempt.equals(caller)) {
-                news.accept(System.nanoTime());
+                result.accept(System.nanoTime());
             } else {
                 ifAbandoned.run();
             }
@@ -264,7 +265,7 @@ final class Peering {
     private void connected(SocketChannel channel, RouterPath found, long now) {
         Peer.Transport transport = session.peer().transport();
         try {
-            connection = Optional.of(new Connection(
+            connection = Optional.of(new BgpConnection(
                     channel,
                     shared.selector(),
                     session,
@@ -272,15 +273,15 @@ final class Peering {
             session.connected(found.local(), now);
             // The addresses may have changed while the connection was being opened.
             refreshNextHops();
-        } catch (IOException closed) {
-            session.dialFailed(Kind.REFUSED, closed.toString(), now);
+        } catch (IOException e) {
+            session.dialFailed(Kind.REFUSED, e.toString(), now);
         }
     }
 
     /** Has BFD follow the present path and profile. BGP never waits for it, so that a router without BFD gets routes too. */
-    private void watchPath(long now) {
+    private void updateBfdSession(long now) {
         Peer peer = session.peer();
-        Optional<BfdPaths.Watched> before = bfd;
+        Optional<BfdSessionManager.SharedSession> before = bfd;
         bfd = Optional.empty();
         try {
             if (path.isPresent() && peer.bfd().isPresent()) {
@@ -289,13 +290,13 @@ final class Peering {
             }
             bfdRetryAt = NEVER;
             bfdStartFailure = Optional.empty();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             bfdStartFailure = Optional.of(SessionWarning.degraded(
-                    "BFD is not running: " + failed.getMessage(),
+                    "BFD is not running: " + e.getMessage(),
                     "stop any other BFD daemon on this node, or remove bfdProfile"));
-            bfdRetryAt = now + BFD_RETRY;
+            bfdRetryAt = now + BFD_RETRY_INTERVAL;
         }
-        before.ifPresent(watched -> watched.release(false, now));
+        before.ifPresent(bfdSession -> bfdSession.release(false, now));
         bfdFailures = bfdFailures();
     }
 
@@ -303,9 +304,9 @@ final class Peering {
         return bfd.isPresent() ? bfd.get().session.failures() : 0;
     }
 
-    private void followBfd(long now) {
+    private void applyBfdState(long now) {
         if (now >= bfdRetryAt) {
-            watchPath(now);
+            updateBfdSession(now);
         }
         if (bfdFailures != bfdFailures()) {
             bfdFailures = bfdFailures();
@@ -315,7 +316,7 @@ final class Peering {
             bfdUp = !bfdUp;
             shared.metrics().bfdChanged(session.peer().transport(), bfdUp);
             if (bfdUp) {
-                session.dialSoon(now);
+                session.dialNow(now);
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The objects of a namespace as one speaker sees them over time. */
-final class BgpCluster {
+final class ParserFixture {
     static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     final Map<String, BgpObjects.PasswordSecret> secrets = new HashMap<>();
@@ -20,7 +20,7 @@ final class BgpCluster {
     private final Map<String, MetallbResource> objects = new HashMap<>();
     private BgpConfig config = BgpConfig.EMPTY;
 
-    BgpCluster() {
+    ParserFixture() {
         apply(IPAddressPool.class, "main", "{addresses: [198.51.100.0/24]}");
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** What objects that are each right may not say together on one node. The problem is added to the fields of the first. */
-final class Clashes {
-    private Clashes() {}
+final class ConflictRules {
+    private ConflictRules() {}
 
     /** Whether a router could not tell the two apart. */
     static boolean sameConnection(Peer one, Peer other) {
@@ -24,8 +24,8 @@ final class Clashes {
                 && a.source().equals(b.source());
     }
 
-    static void refuseConnection(Peer peer, Peer other, Fields fields) {
-        fields.refuse(
+    static void rejectConnection(Peer peer, Peer other, FieldValidator fields) {
+        fields.reject(
                 peer.transport().link().isEmpty() ? "spec.peerAddress" : "spec.interface",
                 peer.transport().router(),
                 "is also the router of BGPPeer "
@@ -35,7 +35,7 @@ final class Clashes {
     }
 
     /** A pool whose routes get two local preferences. With serviceSelectors that is decided for each Service, by the speaker. */
-    static Optional<Pool> contestedPool(Advertisement one, Advertisement other, List<Pool> pools) {
+    static Optional<Pool> conflictingPool(Advertisement one, Advertisement other, List<Pool> pools) {
         boolean commonPeer = one.peers().isEmpty() || one.peers().stream().anyMatch(other::isFor);
         if (one.localPref() == other.localPref()
                 || !commonPeer
@@ -52,8 +52,8 @@ final class Clashes {
                 .findFirst();
     }
 
-    static void refuseLocalPref(Advertisement advertisement, Advertisement other, Pool pool, Fields fields) {
-        fields.refuse(
+    static void rejectLocalPref(Advertisement advertisement, Advertisement other, Pool pool, FieldValidator fields) {
+        fields.reject(
                 "spec.localPref",
                 advertisement.localPref(),
                 "differs from " + other.localPref() + " in BGPAdvertisement " + other.name()
@@ -62,7 +62,7 @@ final class Clashes {
     }
 
     /** As in MetalLB, whose echo packets exist for IPv4 only. */
-    static void checkEcho(Peer peer, List<Advertisement> advertisements, List<Pool> pools, Fields fields) {
+    static void checkEcho(Peer peer, List<Advertisement> advertisements, List<Pool> pools, FieldValidator fields) {
         BfdProfile profile = peer.bfd().orElse(null);
         if (profile == null || !profile.echo()) {
             return;
@@ -72,7 +72,7 @@ final class Clashes {
                     && advertisements.stream()
                             .anyMatch(
                                     one -> one.isFor(peer.name()) && one.pools().contains(pool.name()))) {
-                fields.refuse(
+                fields.reject(
                         "spec.bfdProfile",
                         profile.name(),
                         "has echoMode, which is incompatible with the IPv6 addresses of IPAddressPool "

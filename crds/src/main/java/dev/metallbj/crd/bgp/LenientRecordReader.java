@@ -14,16 +14,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes records from JSON of any shape. What is missing or does not fit becomes empty, false or null; what does not fit is noted. */
-final class LenientRecords {
+final class LenientRecordReader {
     /** A field of the wrong type, or one that the record does not have; the parts are those of a {@code ConfigProblem}. */
-    record Misfit(String field, String value, String explanation) {}
+    record SchemaViolation(String field, String value, String explanation) {}
 
-    private static final int SHOWN_FIELD = 200;
+    private static final int MAX_FIELD_LENGTH = 200;
 
-    private final List<Misfit> misfits = new ArrayList<>();
+    private final List<SchemaViolation> violations = new ArrayList<>();
 
-    List<Misfit> misfits() {
-        return misfits;
+    List<SchemaViolation> violations() {
+        return violations;
     }
 
     /** The components may be texts, booleans, Longs, records, and lists and maps of those. */
@@ -54,7 +54,7 @@ final class LenientRecords {
 
     /** Its value is not shown: it may be a misspelt password. So may what follows a colon without a blank in YAML's flow style. */
     void unknown(String field, String remedy) {
-        note(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
+        addViolation(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
     }
 
     private @Nullable Object value(Type type, String field, JsonNode json) {
@@ -90,7 +90,7 @@ final class LenientRecords {
         for (int i = 0; i < json.size(); i++) {
             String place = field + "[" + i + "]";
             if (isAbsent(json.get(i))) {
-                note(place, "", "is empty; remove it");
+                addViolation(place, "", "is empty; remove it");
             } else {
                 entries.add(requireNonNull(value(type, place, json.get(i))));
             }
@@ -109,13 +109,14 @@ final class LenientRecords {
     private boolean fits(boolean fits, String field, JsonNode json, String explanation) {
         if (!fits && !isAbsent(json)) {
             boolean mayHoldPassword = field.equals("spec") || field.startsWith("spec.password");
-            note(field, mayHoldPassword ? "" : json.asText(), explanation);
+            addViolation(field, mayHoldPassword ? "" : json.asText(), explanation);
         }
         return fits;
     }
 
-    private void note(String field, String value, String explanation) {
-        misfits.add(new Misfit(field.substring(0, Math.min(field.length(), SHOWN_FIELD)), value, explanation));
+    private void addViolation(String field, String value, String explanation) {
+        violations.add(new SchemaViolation(
+                field.substring(0, Math.min(field.length(), MAX_FIELD_LENGTH)), value, explanation));
     }
 
     private static boolean isAbsent(JsonNode json) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The checks that the kinds of BGP have in common, and what they found in one object. */
-final class Fields {
+final class FieldValidator {
     static final long MAX_UINT32 = 0xffff_ffffL;
     static final String NODE_SELECTORS = "spec.nodeSelectors";
 
@@ -23,19 +23,23 @@ final class Fields {
     private final ProblemList found;
     private final List<ConfigProblem> warnings = new ArrayList<>();
 
-    Fields(BgpResource<?> resource) {
+    FieldValidator(BgpResource<?> resource) {
         this.resource = resource;
         this.found = new ProblemList(resource.describe(), new ArrayList<>());
     }
 
     /** Misfits alone if there are any: what else is found may only follow from their being left out. */
     List<ConfigProblem> problems() {
-        if (resource.misfits().isEmpty()) {
+        if (resource.violations().isEmpty()) {
             return found.all();
         }
-        return resource.misfits().stream()
-                .map(misfit -> new ConfigProblem(
-                        ConfigProblem.Rule.OTHER, found.object(), misfit.field(), misfit.value(), misfit.explanation()))
+        return resource.violations().stream()
+                .map(violation -> new ConfigProblem(
+                        ConfigProblem.Rule.OTHER,
+                        found.object(),
+                        violation.field(),
+                        violation.value(),
+                        violation.explanation()))
                 .toList();
     }
 
@@ -50,7 +54,7 @@ final class Fields {
                         .noneMatch(problem -> problem.field().startsWith(NODE_SELECTORS));
     }
 
-    void refuse(String field, Object value, String explanation) {
+    void reject(String field, Object value, String explanation) {
         found.add(ConfigProblem.Rule.OTHER, field, value.toString(), explanation);
     }
 
@@ -69,7 +73,7 @@ final class Fields {
             return otherwise;
         }
         if (value < min || value > max) {
-            refuse(field, value, "is out of range; it must be " + min + " to " + max);
+            reject(field, value, "is out of range; it must be " + min + " to " + max);
             return otherwise;
         }
         return value;
@@ -80,7 +84,7 @@ final class Fields {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < names.size(); i++) {
             if (!seen.add(names.get(i))) {
-                refuse(field + "[" + i + "]", names.get(i), "is listed twice; remove one");
+                reject(field + "[" + i + "]", names.get(i), "is listed twice; remove one");
             }
         }
         return names.stream().map(Blanks::trim).toList();

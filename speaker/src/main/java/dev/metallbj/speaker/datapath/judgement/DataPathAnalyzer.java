@@ -15,62 +15,62 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a {@link Situation}. */
-public final class DataPathJudge {
+/** Judges a {@link NetworkSnapshot}. */
+public final class DataPathAnalyzer {
     /** So many addresses are named in a message. */
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED_ADDRESSES = 3;
 
     /** A prefix length that is no network. */
-    private static final int HOST = 32;
+    private static final int HOST_PREFIX_LENGTH = 32;
 
-    private final Situation situation;
+    private final NetworkSnapshot snapshot;
     private final Map<String, Finding> findings = new LinkedHashMap<>();
 
-    private DataPathJudge(Situation situation) {
-        this.situation = situation;
+    private DataPathAnalyzer(NetworkSnapshot snapshot) {
+        this.snapshot = snapshot;
     }
 
     /** Everything that is wrong, each once. */
-    public static List<Finding> judge(Situation situation) {
-        DataPathJudge judge = new DataPathJudge(situation);
-        judge.judgeLocalAddresses();
-        for (AdvertisedPool advertised : situation.pools()) {
-            advertised.interfaces().ifPresent(on -> judge.judgePool(advertised.pool(), on));
+    public static List<Finding> analyze(NetworkSnapshot snapshot) {
+        DataPathAnalyzer analyzer = new DataPathAnalyzer(snapshot);
+        analyzer.checkLocalAddresses();
+        for (AdvertisedPool advertised : snapshot.pools()) {
+            advertised.interfaces().ifPresent(on -> analyzer.checkPool(advertised.pool(), on));
         }
-        return List.copyOf(judge.findings.values());
+        return List.copyOf(analyzer.findings.values());
     }
 
     // By interface that has them: kube-ipvs0 has thousands.
-    private void judgeLocalAddresses() {
+    private void checkLocalAddresses() {
         Map<String, List<LocalAddress>> ofPools = new LinkedHashMap<>();
-        for (LocalAddress address : situation.addresses()) {
+        for (LocalAddress address : snapshot.addresses()) {
             if (poolOf(address.ip()) != null) {
                 ofPools.computeIfAbsent(address.interfaceName(), _ -> new ArrayList<>())
                         .add(address);
             }
         }
-        ofPools.forEach(this::judgeAddressesOf);
+        ofPools.forEach(this::checkAddressesOf);
     }
 
-    private void judgeAddressesOf(String owner, List<LocalAddress> addresses) {
-        List<LocalAddress> answered = new ArrayList<>();
+    private void checkAddressesOf(String owner, List<LocalAddress> addresses) {
+        List<LocalAddress> replied = new ArrayList<>();
         TreeSet<String> on = new TreeSet<>();
         for (LocalAddress address : addresses) {
             boolean any = false;
-            for (Link link : situation.links()) {
-                if (answers(link, address)) {
+            for (Link link : snapshot.links()) {
+                if (replies(link, address)) {
                     on.add(link.name());
                     any = true;
                 }
             }
             if (any) {
-                answered.add(address);
+                replied.add(address);
             }
         }
-        if (answered.isEmpty()) {
+        if (replied.isEmpty()) {
             return;
         }
-        LocalAddress first = answered.getFirst();
+        LocalAddress first = replied.getFirst();
         if (first.isOnNoArp()) {
             add(
                     Risk.IPVS_WITHOUT_STRICT_ARP,
@@ -78,11 +78,11 @@ public final class DataPathJudge {
                     "the kernel replies to ARP on "
                             + String.join(", ", on)
                             + " for "
-                            + named(answered)
+                            + named(replied)
                             + ", because the address is assigned to "
                             + owner
                             + " and arp_ignore is "
-                            + situation.settings(on.first()).arpIgnore()
+                            + snapshot.settings(on.first()).arpIgnore()
                             + ": every node with these settings replies, so clients may reach any of them",
                     "Set ipvs.strictARP: true in kube-proxy's configuration, or net.ipv4.conf.all.arp_ignore=1");
         } else {
@@ -92,7 +92,7 @@ public final class DataPathJudge {
                     "the kernel itself replies on "
                             + String.join(", ", on)
                             + " for "
-                            + named(answered)
+                            + named(replied)
                             + ", because the address is assigned to "
                             + owner
                             + ": two nodes reply when another node announces it",
@@ -103,17 +103,17 @@ public final class DataPathJudge {
     }
 
     // For IPv6 the kernel answers on the interface that has the address, and on no other.
-    private boolean answers(Link link, LocalAddress address) {
+    private boolean replies(Link link, LocalAddress address) {
         boolean here = link.name().equals(address.interfaceName());
         return switch (address.ip().family()) {
-            case IPV4 -> link.carriesArp() && situation.settings(link.name()).answers(here, address.isOnLoopback());
+            case IPV4 -> link.carriesArp() && snapshot.settings(link.name()).replies(here, address.isOnLoopback());
             case IPV6 -> link.carriesNdp() && here;
         };
     }
 
     private String named(List<LocalAddress> addresses) {
         List<String> texts = new ArrayList<>();
-        for (LocalAddress address : addresses.subList(0, Math.min(NAMED, addresses.size()))) {
+        for (LocalAddress address : addresses.subList(0, Math.min(MAX_LISTED_ADDRESSES, addresses.size()))) {
             Pool pool = poolOf(address.ip());
             texts.add(address.ip() + (pool == null ? "" : " of pool " + pool.name()));
         }
@@ -122,7 +122,7 @@ public final class DataPathJudge {
     }
 
     private @Nullable Pool poolOf(IpAddress ip) {
-        for (AdvertisedPool one : situation.pools()) {
+        for (AdvertisedPool one : snapshot.pools()) {
             if (one.pool().contains(ip)) {
                 return one.pool();
             }
@@ -131,9 +131,9 @@ public final class DataPathJudge {
     }
 
     // Of IPv4 only: an IPv6 interface always has an address, and there is no rp_filter.
-    private void judgePool(Pool pool, Interfaces advertisedOn) {
+    private void checkPool(Pool pool, Interfaces advertisedOn) {
         List<Link> on = new ArrayList<>();
-        for (Link link : situation.links()) {
+        for (Link link : snapshot.links()) {
             if (link.carriesArp() && advertisedOn.contains(link.name())) {
                 on.add(link);
             }
@@ -141,17 +141,17 @@ public final class DataPathJudge {
         if (!hasV4(pool) || on.isEmpty()) {
             return;
         }
-        List<Link> inNetwork = new ArrayList<>();
+        List<Link> inSubnet = new ArrayList<>();
         for (Link link : on) {
-            if (isInNetworkOf(link, pool)) {
-                inNetwork.add(link);
+            if (isInSubnetOf(link, pool)) {
+                inSubnet.add(link);
             }
         }
-        for (Link link : inNetwork) {
-            judgeWayBack(link);
+        for (Link link : inSubnet) {
+            checkReturnPath(link);
         }
-        if (inNetwork.isEmpty()) {
-            hint(pool, on);
+        if (inSubnet.isEmpty()) {
+            addSubnetHint(pool, on);
         }
     }
 
@@ -160,11 +160,11 @@ public final class DataPathJudge {
      * through a router of the pool's network, on an interface that is not the one of the default route: the way back to them is the default route. On
      * the interface of the default route, and for clients in the pool's own network, it does no harm.
      */
-    private void judgeWayBack(Link link) {
-        String out = situation.routes().defaultInterface();
+    private void checkReturnPath(Link link) {
+        String out = snapshot.routes().defaultInterface();
         if (!out.isEmpty()
                 && !out.equals(link.name())
-                && situation.settings(link.name()).isStrict()) {
+                && snapshot.settings(link.name()).isStrict()) {
             add(
                     Risk.REVERSE_PATH_FILTER,
                     link.name(),
@@ -175,7 +175,7 @@ public final class DataPathJudge {
         }
     }
 
-    private void hint(Pool pool, List<Link> on) {
+    private void addSubnetHint(Pool pool, List<Link> on) {
         TreeSet<String> names = new TreeSet<>();
         boolean anyAddress = false;
         for (Link link : on) {
@@ -201,7 +201,7 @@ public final class DataPathJudge {
     }
 
     private boolean hasV4(Link link) {
-        for (LocalAddress address : situation.addresses()) {
+        for (LocalAddress address : snapshot.addresses()) {
             if (address.interfaceName().equals(link.name()) && address.ip().isV4()) {
                 return true;
             }
@@ -209,16 +209,16 @@ public final class DataPathJudge {
         return false;
     }
 
-    private boolean isInNetworkOf(Link link, Pool pool) {
-        for (LocalAddress address : situation.addresses()) {
+    private boolean isInSubnetOf(Link link, Pool pool) {
+        for (LocalAddress address : snapshot.addresses()) {
             if (address.interfaceName().equals(link.name())
                     && address.ip().isV4()
-                    && address.prefixLength() < HOST
+                    && address.prefixLength() < HOST_PREFIX_LENGTH
                     && overlaps(Cidr.containing(address.ip(), address.prefixLength()), pool)) {
                 return true;
             }
         }
-        for (Routes.OnLink route : situation.routes().onLink()) {
+        for (KernelRoutes.OnLink route : snapshot.routes().onLink()) {
             if (route.interfaceName().equals(link.name()) && overlaps(route.network(), pool)) {
                 return true;
             }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * @param others the addresses of the interface that has it
  * @param onLink whether no other router is between
  */
-public record LocalEnd(IpAddress address, List<IpAddress> others, boolean onLink) {
-    public LocalEnd {
+public record LocalEndpoint(IpAddress address, List<IpAddress> others, boolean onLink) {
+    public LocalEndpoint {
         others = List.copyOf(others);
     }
 

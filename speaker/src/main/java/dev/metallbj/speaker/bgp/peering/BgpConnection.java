@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One TCP connection of a session. Never blocks. */
-final class Connection {
+final class BgpConnection {
     /** A router that sends a full table must not keep the loop from its timers. */
-    private static final int READS_AT_ONCE = 8;
+    private static final int MAX_READS_PER_EVENT = 8;
 
     private final SocketChannel channel;
     private final SelectionKey key;
     private final Session session;
     private final Consumer<MessageType> onSent;
-    private final ByteBuffer input = ByteBuffer.allocate(Message.LONGEST);
+    private final ByteBuffer input = ByteBuffer.allocate(Message.MAX_LENGTH);
     private ByteBuffer output = ByteBuffer.allocate(0);
 
-    Connection(SocketChannel channel, Selector selector, Session session, Consumer<MessageType> onSent)
+    BgpConnection(SocketChannel channel, Selector selector, Session session, Consumer<MessageType> onSent)
             throws IOException {
         this.channel = channel;
         this.session = session;
@@ -35,7 +35,7 @@ final class Connection {
     private void read() {
         try {
             int count = 0;
-            for (int i = 0; i < READS_AT_ONCE && (count = channel.read(input.clear())) > 0; i++) {
+            for (int i = 0; i < MAX_READS_PER_EVENT && (count = channel.read(input.clear())) > 0; i++) {
                 session.received(input.flip(), System.nanoTime());
             }
             if (count < 0) {
@@ -54,7 +54,7 @@ final class Connection {
                 if (next.isEmpty()) {
                     break;
                 }
-                take(next.get());
+                enqueue(next.get());
             }
             key.interestOps(SelectionKey.OP_READ | (output.hasRemaining() ? SelectionKey.OP_WRITE : 0));
         } catch (IOException _) {
@@ -66,11 +66,11 @@ final class Connection {
     void close(Optional<Notification> notification) {
         try (channel) {
             if (flush() && notification.isPresent()) {
-                take(notification.get().message());
+                enqueue(notification.get().message());
                 flush();
             }
             // With unread bytes the kernel would reset the connection, and the router might miss the last message.
-            for (int i = 0; i < READS_AT_ONCE; i++) {
+            for (int i = 0; i < MAX_READS_PER_EVENT; i++) {
                 channel.read(input.clear());
             }
         } catch (IOException _) {
@@ -78,7 +78,7 @@ final class Connection {
         }
     }
 
-    private void take(Message message) {
+    private void enqueue(Message message) {
         output = message.bytes();
         onSent.accept(message.type());
     }

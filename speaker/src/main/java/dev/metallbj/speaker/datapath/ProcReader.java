@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.datapath;
 
+import dev.metallbj.speaker.datapath.judgement.KernelRoutes;
 import dev.metallbj.speaker.datapath.judgement.KernelSettings;
-import dev.metallbj.speaker.datapath.judgement.Routes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Kernel parameters and routes of the network namespace that this process is in. Any thread; reads small files. */
-public final class KernelFiles {
+public final class ProcReader {
     /** Where the kernel shows them. */
     public static final Path PROC = Path.of("/proc");
 
     /** A node with more routes than this has others that matter more. */
-    private static final int MOST_ROUTES = 10_000;
+    private static final int MAX_ROUTES = 10_000;
 
     private static final String ALL = "all";
 
     private final Path proc;
 
-    public KernelFiles(Path proc) {
+    public ProcReader(Path proc) {
         this.proc = proc;
     }
 
@@ -36,13 +36,14 @@ public final class KernelFiles {
     }
 
     /** Reads the IPv4 main table and the IPv6 tables. A table that cannot be read counts as empty. */
-    public Routes routes() {
-        return Routes.parse(lines("self/net/route"), ByteOrder.nativeOrder()).withIpv6(lines("self/net/ipv6_route"));
+    public KernelRoutes routes() {
+        return KernelRoutes.parse(lines("self/net/route"), ByteOrder.nativeOrder())
+                .withIpv6(lines("self/net/ipv6_route"));
     }
 
     private List<String> lines(String file) {
         try (Stream<String> lines = Files.lines(proc.resolve(file), StandardCharsets.ISO_8859_1)) {
-            return lines.limit(MOST_ROUTES).toList();
+            return lines.limit(MAX_ROUTES).toList();
         } catch (IOException | UncheckedIOException _) {
             return List.of();
         }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class DataPathJudgeTest {
+class DataPathAnalyzerTest {
     private static final int UP_BROADCAST = 0x3;
     private static final int LOOPBACK = 0x9;
     private static final int NOARP = 0x83;
@@ -32,22 +32,22 @@ class DataPathJudgeTest {
             new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24)));
     private final Map<String, KernelSettings> settings =
             new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
-    private Routes routes = new Routes("eth0", List.of());
+    private KernelRoutes routes = new KernelRoutes("eth0", List.of());
     private Interfaces advertised = Interfaces.ALL;
     private Pool pool = pool("198.51.100.192/26");
 
     @Test
-    void nothingIsWrongOnAnOrdinaryNode() {
-        assertEquals(List.of(), judge());
+    void anOrdinaryNodeHasNoFindings() {
+        assertEquals(List.of(), analyze());
         settings.put("eth0", new KernelSettings(0, 1));
-        assertEquals(List.of(), judge(), "strict on the interface of the default route");
+        assertEquals(List.of(), analyze(), "strict on the interface of the default route");
     }
 
     @Test
-    void theKernelAnswersForWhatLoHas() {
+    void theKernelRepliesForAPoolIpOnLoopback() {
         addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("198.51.100.200"), 32));
         assertEquals(List.of("kernel_answers lo"), keys());
-        String message = judge().getFirst().message();
+        String message = analyze().getFirst().message();
         assertTrue(
                 message.contains("on eth0, eth1 for 198.51.100.200 of pool one, because the address is assigned to lo"),
                 message);
@@ -61,13 +61,13 @@ class DataPathJudgeTest {
     }
 
     @Test
-    void theKernelAnswersForWhatTheInterfaceItselfHas() {
+    void theKernelRepliesForAPoolIpOnTheSameInterface() {
         addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("198.51.100.200"), 32));
         for (int ignore : new int[] {0, 1, 2, 3}) {
             ignoreArp(ignore);
             assertEquals(List.of("kernel_answers eth1"), keys(), "arp_ignore " + ignore);
         }
-        assertTrue(judge().getFirst().message().contains("from the pool"));
+        assertTrue(analyze().getFirst().message().contains("from the pool"));
         ignoreArp(8);
         assertEquals(List.of(), keys());
     }
@@ -78,7 +78,7 @@ class DataPathJudgeTest {
             addresses.add(new LocalAddress("kube-ipvs0", NOARP, IpAddress.parse("198.51.100." + i), 32));
         }
         assertEquals(List.of("ipvs_without_strict_arp kube-ipvs0"), keys());
-        String message = judge().getFirst().message();
+        String message = analyze().getFirst().message();
         assertTrue(message.contains("198.51.100.194 of pool one and 55 more"), message);
         assertTrue(message.contains("strictARP"), message);
         ignoreArp(1);
@@ -86,13 +86,13 @@ class DataPathJudgeTest {
     }
 
     @Test
-    void anAddressOfNoPoolIsNobodysBusiness() {
+    void anAddressOutsideAllPoolsIsIgnored() {
         addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("203.0.113.1"), 32));
         assertEquals(List.of(), keys());
     }
 
     @Test
-    void forIpv6TheKernelAnswersOnTheSameInterfaceOnly() {
+    void forIpv6TheKernelRepliesOnTheSameInterfaceOnly() {
         pool = pool("2001:db8:100::/64");
         addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("2001:db8:100::1"), 128));
         assertEquals(List.of(), keys());
@@ -101,39 +101,39 @@ class DataPathJudgeTest {
     }
 
     @Test
-    void aStrictFilterHurtsWhereTheDefaultRouteIsElsewhere() {
+    void strictRpFilterIsReportedIfTheDefaultRouteUsesAnotherInterface() {
         addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24));
         pool = pool("192.0.2.192/26");
         settings.put("eth1", new KernelSettings(0, 1));
         assertEquals(List.of("reverse_path_filter eth1"), keys());
-        routes = new Routes("eth1", List.of());
+        routes = new KernelRoutes("eth1", List.of());
         assertEquals(List.of(), keys());
-        routes = Routes.NONE;
+        routes = KernelRoutes.NONE;
         assertEquals(List.of(), keys(), "no way back to anybody else at all");
-        routes = new Routes("eth0", List.of());
+        routes = new KernelRoutes("eth0", List.of());
         settings.put("eth1", new KernelSettings(0, 2));
         assertEquals(List.of(), keys(), "loose");
     }
 
     @Test
-    void aPoolOfAnotherNetworkIsAHint() {
+    void aPoolInAnotherSubnetIsAHint() {
         pool = pool("203.0.113.0/24");
         assertEquals(List.of("other_network one"), keys());
-        routes = new Routes(
-                "eth0", List.of(new Routes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))));
+        routes = new KernelRoutes(
+                "eth0", List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))));
         assertEquals(List.of(), keys(), "a route says that they are there");
         advertised = Interfaces.named(Set.of("eth1"));
         assertEquals(List.of("no_address one"), keys());
     }
 
     @Test
-    void interfacesThatDoNotExistAreNoFinding() {
+    void missingInterfacesAreIgnored() {
         advertised = Interfaces.named(Set.of("eth7", "nowhere"));
         assertEquals(List.of(), keys());
     }
 
     @Test
-    void routesAsTheKernelWritesThem() {
+    void theIpv4RoutingTableIsParsed() {
         List<String> lines = List.of(
                 "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT",
                 "eth1\t00000000\t016433C6\t0003\t0\t0\t200\t00000000\t0\t0\t0",
@@ -144,16 +144,16 @@ class DataPathJudgeTest {
                 "broken",
                 "eth0\tzz\t0\t0001\t0\t0\tx\ty\t0\t0\t0");
         assertEquals(
-                new Routes(
+                new KernelRoutes(
                         "eth0",
                         List.of(
-                                new Routes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
-                                new Routes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
-                                new Routes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
-                Routes.parse(lines, ByteOrder.LITTLE_ENDIAN));
+                                new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new KernelRoutes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
+                KernelRoutes.parse(lines, ByteOrder.LITTLE_ENDIAN));
         assertEquals(
                 "eth0",
-                Routes.parse(List.of("eth0 00000000 C6336401 0003 0 0 0 00000000 0 0 0"), ByteOrder.BIG_ENDIAN)
+                KernelRoutes.parse(List.of("eth0 00000000 C6336401 0003 0 0 0 00000000 0 0 0"), ByteOrder.BIG_ENDIAN)
                         .defaultInterface());
     }
 
@@ -161,7 +161,7 @@ class DataPathJudgeTest {
     void ipv6PrefixesAndGatewaysAreOnTheLink() {
         String line = "%s %s " + "0".repeat(32) + " 00 %s 00000400 00000001 00000000 %s %s";
         String none = "0".repeat(32);
-        Routes parsed = Routes.NONE.withIpv6(List.of(
+        KernelRoutes parsed = KernelRoutes.NONE.withIpv6(List.of(
                 line.formatted("20010db8000100000000000000000000", "40", none, "00000001", "eth0"),
                 line.formatted(none, "00", "20010db8000200000000000000000001", "00000003", "eth1"),
                 line.formatted("20010db8000300000000000000000000", "40", none, "00200200", "lo"),
@@ -182,7 +182,7 @@ class DataPathJudgeTest {
                 "shop/routed", List.of(IpAddress.parse("203.0.113.1")));
         Cidr subnet = new Cidr(IpAddress.parse("2001:db8:7::"), 64);
         Map<NetworkDigest, String> others = Map.of(NetworkDigest.containing(subnet.base(), 64), "node-b");
-        List<Finding> findings = SubnetCheck.check("node-a", announced, others, Routes.NONE);
+        List<Finding> findings = SubnetCheck.check("node-a", announced, others, KernelRoutes.NONE);
         assertEquals(
                 List.of("outside_subnet shop/web"),
                 findings.stream().map(Finding::key).toList());
@@ -190,7 +190,10 @@ class DataPathJudgeTest {
         assertEquals(
                 List.of(),
                 SubnetCheck.check(
-                        "node-a", announced, others, new Routes("", List.of(new Routes.OnLink("eth0", subnet)))));
+                        "node-a",
+                        announced,
+                        others,
+                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)))));
     }
 
     private void ignoreArp(int value) {
@@ -198,11 +201,11 @@ class DataPathJudgeTest {
     }
 
     private List<String> keys() {
-        return judge().stream().map(Finding::key).toList();
+        return analyze().stream().map(Finding::key).toList();
     }
 
-    private List<Finding> judge() {
-        return DataPathJudge.judge(new Situation(
+    private List<Finding> analyze() {
+        return DataPathAnalyzer.analyze(new NetworkSnapshot(
                 links, addresses, settings, routes, List.of(new AdvertisedPool(pool, Optional.of(advertised)))));
     }
 

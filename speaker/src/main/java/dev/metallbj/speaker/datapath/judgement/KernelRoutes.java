@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * @param defaultInterface through which the default route with the lowest metric leaves; empty = there is none
  * @param onLink networks that are reached without a router
  */
-public record Routes(String defaultInterface, List<OnLink> onLink) {
+public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
     /** None known. */
-    public static final Routes NONE = new Routes("", List.of());
+    public static final KernelRoutes NONE = new KernelRoutes("", List.of());
 
     private static final int DESTINATION = 1;
     private static final int GATEWAY = 2;
@@ -33,7 +33,7 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
     /** A network behind an interface. */
     public record OnLink(String interfaceName, Cidr network) {}
 
-    public Routes {
+    public KernelRoutes {
         onLink = List.copyOf(onLink);
     }
 
@@ -42,7 +42,7 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
      *
      * @param order of the machine that wrote them: addresses are numbers in network order that are read as if they were in this one
      */
-    public static Routes parse(List<String> lines, ByteOrder order) {
+    public static KernelRoutes parse(List<String> lines, ByteOrder order) {
         String defaultInterface = "";
         long lowest = Long.MAX_VALUE;
         Set<OnLink> onLink = new LinkedHashSet<>();
@@ -69,11 +69,11 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
                 // The heading.
             }
         }
-        return new Routes(defaultInterface, List.copyOf(onLink));
+        return new KernelRoutes(defaultInterface, List.copyOf(onLink));
     }
 
     /** Returns these routes and those in the lines of {@code /proc/net/ipv6_route}. Skips malformed lines. */
-    public Routes withIpv6(List<String> lines) {
+    public KernelRoutes withIpv6(List<String> lines) {
         Set<OnLink> all = new LinkedHashSet<>(onLink);
         for (String line : lines) {
             // The columns are destination, prefix length, source, prefix length, gateway, metric, two counters, flags
@@ -94,7 +94,7 @@ public record Routes(String defaultInterface, List<OnLink> onLink) {
                 // A malformed line does not invalidate the others.
             }
         }
-        return new Routes(defaultInterface, List.copyOf(all));
+        return new KernelRoutes(defaultInterface, List.copyOf(all));
     }
 
     /** Returns the names of the interfaces through which the address is reachable without a router. */

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The numbers of the two unicast families (RFC 4760). */
-final class Unicast {
+final class UnicastFamilies {
     static final byte SAFI = 1;
 
-    private Unicast() {}
+    private UnicastFamilies() {}
 
     static short afi(IpFamily family) {
         return (short) (family == IpFamily.IPV4 ? 1 : 2);

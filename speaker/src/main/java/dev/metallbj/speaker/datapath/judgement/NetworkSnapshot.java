@@ -12,13 +12,13 @@ import java.util.Map;
  * @param addresses of this node, on all its interfaces
  * @param settings by the name of the interface
  */
-public record Situation(
+public record NetworkSnapshot(
         List<Link> links,
         List<LocalAddress> addresses,
         Map<String, KernelSettings> settings,
-        Routes routes,
+        KernelRoutes routes,
         List<AdvertisedPool> pools) {
-    public Situation {
+    public NetworkSnapshot {
         links = List.copyOf(links);
         addresses = List.copyOf(addresses);
         settings = Map.copyOf(settings);

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** BGP connections of other programs on this node. A router takes one session from an address: a second one would end that of the network plugin. Blocks. */
-public final class ForeignSessions {
+public final class ForeignSessionDetector {
     private static final int BGP_PORT = 179;
     private static final String ESTABLISHED = "01";
 
-    private ForeignSessions() {}
+    private ForeignSessionDetector() {}
 
     /** Whether there is one between the two ends of the path, whichever side has opened it. */
     public static boolean exist(RouterPath path, int port) throws IOException {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells users which Services are announced by BGP: log, Events, metric and ServiceBGPStatus. Routes go first: it is all said at {@link #flush}. */
-final class ServiceLog {
-    private static final Logger LOG = LoggerFactory.getLogger(ServiceLog.class);
+final class ServiceReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceReporter.class);
 
     private record Transition(String service, Optional<Announce> before, RouteDecision after) {}
 
@@ -30,10 +30,11 @@ final class ServiceLog {
     private final AnnounceMetrics metrics;
     private final BgpStatuses statuses;
     private final RouteTable table;
-    private final Queue<Transition> unsaid = new ArrayDeque<>();
-    private final Set<String> clashing = new HashSet<>();
+    private final Queue<Transition> pending = new ArrayDeque<>();
+    private final Set<String> conflicting = new HashSet<>();
 
-    ServiceLog(String node, ServiceEvents events, AnnounceMetrics metrics, BgpStatuses statuses, RouteTable table) {
+    ServiceReporter(
+            String node, ServiceEvents events, AnnounceMetrics metrics, BgpStatuses statuses, RouteTable table) {
         this.node = node;
         this.lines = new ServiceLines(LOG, "bgp", node);
         this.events = events;
@@ -44,22 +45,22 @@ final class ServiceLog {
 
     void decided(String service, Optional<Announce> before, RouteDecision after) {
         if (before.isPresent() ? !before.get().equals(after) : after instanceof Announce) {
-            unsaid.add(new Transition(service, before, after));
+            pending.add(new Transition(service, before, after));
         }
     }
 
     /** Says at most so many; returns whether all is said. */
     boolean flush(int limit) {
-        for (int i = 0; i < limit && !unsaid.isEmpty(); i++) {
-            say(unsaid.remove());
+        for (int i = 0; i < limit && !pending.isEmpty(); i++) {
+            report(pending.remove());
         }
-        return unsaid.isEmpty();
+        return pending.isEmpty();
     }
 
-    private void say(Transition one) {
-        String service = one.service();
-        List<IpAddress> before = one.before().map(Announce::ips).orElse(List.of());
-        switch (one.after()) {
+    private void report(Transition transition) {
+        String service = transition.service();
+        List<IpAddress> before = transition.before().map(Announce::ips).orElse(List.of());
+        switch (transition.after()) {
             case Announce now -> {
                 statuses.service(service, now.peers());
                 if (!now.ips().equals(before)) {
@@ -67,21 +68,21 @@ final class ServiceLog {
                     lines.announced(service, now.pool(), now.ips());
                     events.normal(service, "nodeAssigned", lines.assigned(), Map.of());
                 }
-                sayClash(service, table.clashing(now));
+                reportConflict(service, table.conflicting(now));
             }
             case RouteDecision.Withhold(String reason) -> {
                 statuses.service(service, List.of());
                 metrics.byBgp(service, before, List.of());
-                clashing.remove(service);
+                conflicting.remove(service);
                 lines.withdrawn(service, before, reason);
             }
         }
     }
 
-    private void sayClash(String service, Set<String> advertisements) {
+    private void reportConflict(String service, Set<String> advertisements) {
         if (advertisements.isEmpty()) {
-            clashing.remove(service);
-        } else if (clashing.add(service)) {
+            conflicting.remove(service);
+        } else if (conflicting.add(service)) {
             events.warning(
                     service,
                     "ConflictingAdvertisements",
