@@ -10,11 +10,17 @@ import dev.metallbj.speaker.kubernetes.PeerName;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
-/** Starts BGP when the first BGPPeer is seen. Until then it costs one watch, and none of its classes is loaded. Any thread. */
+/**
+ * Starts BGP when the first BGPPeer appears. Until then, BGP costs one watch and none of its classes is loaded.
+ * Thread-safe.
+ */
 final class SpeakerBgp {
     private volatile Optional<BgpAnnouncer> announcer = Optional.empty();
 
-    /** Runs {@code onFirst} once, on the client's thread, as soon as there is a BGPPeer; that calls {@link #start}. */
+    /**
+     * Runs {@code onFirst} once, on the client's thread, as soon as a BGPPeer exists. The callback must call
+     * {@link #start}.
+     */
     void awaitPeer(KubernetesClient client, String namespace, Runnable onFirst) {
         Informers informers = new Informers(client);
         informers.add(Selection.in(namespace, PeerName.class), _ -> {
@@ -43,7 +49,7 @@ final class SpeakerBgp {
         return announcer.isPresent();
     }
 
-    // No method references here: they would load the class.
+    // These methods avoid method references, which would load BgpAnnouncer.
     void linksChanged() {
         if (isOn()) {
             announcer.orElseThrow().linksChanged();

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A {@code BGPAdvertisement}: which pools are announced, from where, to whom, with which attributes.
+ * A validated {@code BGPAdvertisement}: the pools to announce, the nodes and peers involved, and the route attributes.
  *
- * @param pools names of the existing pools that it selects, in whatever way
- * @param nodeSelectors nodes that announce, ORed; empty = every node
- * @param serviceSelectors Services it is for, ORed; empty = every one
- * @param peers names of BGPPeers; empty = every one
- * @param localPref 0 = not set
- * @param communities in their order, each once
+ * @param pools the names of the existing pools that it selects by name or by label
+ * @param nodeSelectors a node must match one of them; if empty, all nodes match
+ * @param serviceSelectors a Service must match one of them; if empty, all Services match
+ * @param peers the names of the BGPPeers; if empty, all peers match
+ * @param localPref the local preference, or 0 if it is not set
+ * @param communities sorted and without duplicates
  */
 public record Advertisement(
         String name,

@@ -2,7 +2,7 @@ package dev.metallbj.config.bgp;
 
 import java.util.List;
 
-/** The peers and advertisements in force on one node: those that select it, in the order of their names. */
+/** The peers and advertisements that select one node, sorted by name. */
 public record BgpConfig(List<Peer> peers, List<Advertisement> advertisements) {
     public static final BgpConfig EMPTY = new BgpConfig(List.of(), List.of());
 

@@ -3,12 +3,13 @@ package dev.metallbj.config.bgp;
 import java.util.Comparator;
 
 /**
- * A community: two numbers of 16 bits (RFC 1997), or a large one with three of 32 bits (RFC 8092). Ordered by number, the large ones last.
+ * A standard community of two 16-bit numbers (RFC 1997), or a large community of three 32-bit numbers (RFC 8092).
+ * Communities sort numerically, with the large ones last.
  *
- * @param third 0 unless it is large
+ * @param third 0 for a standard community
  */
 public record CommunityValue(boolean large, long first, long second, long third) implements Comparable<CommunityValue> {
-    /** "Prefer any other path" (RFC 8326). */
+    /** Asks the router to prefer any other path (RFC 8326). */
     public static final CommunityValue GRACEFUL_SHUTDOWN = standard(65535, 0);
 
     private static final Comparator<CommunityValue> ORDER = Comparator.comparing(CommunityValue::large)
@@ -25,7 +26,7 @@ public record CommunityValue(boolean large, long first, long second, long third)
         return ORDER.compare(this, other);
     }
 
-    /** As manifests write it: {@code 64512:1} or {@code large:64512:1:2}. */
+    /** Returns the notation used in manifests, such as {@code 64512:1} or {@code large:64512:1:2}. */
     @Override
     public String toString() {
         return large ? "large:" + first + ":" + second + ":" + third : first + ":" + second;

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A {@code BGPPeer}: a router, and how the nodes talk to it.
+ * A validated {@code BGPPeer}: a router and the settings of its sessions.
  *
- * @param name of the custom resource
- * @param localAsn what the router is shown: {@code spec.localASN}, or else {@code spec.myASN}; 1 to 2^32-1
- * @param routerId the BGP identifier; empty = chosen for the node
- * @param nodeSelectors nodes that have a session with it, ORed; empty = every node
- * @param multiHop {@code ebgpMultiHop}; chooses the kind of BFD
- * @param dualStack both families on this session, whatever the family of its address
+ * @param name the name of the custom resource
+ * @param localAsn the ASN presented to the router, 1 to 2^32-1: {@code spec.localASN} if set, otherwise
+ *     {@code spec.myASN}
+ * @param routerId the BGP identifier; if empty, each node chooses its own
+ * @param nodeSelectors a node must match one of them; if empty, all nodes match
+ * @param multiHop the value of {@code ebgpMultiHop}, which selects multi-hop BFD
+ * @param dualStack whether the session carries both families, regardless of the family of its address
  * @param disableMp whether the OPEN message must never offer a family that the session does not carry
  */
 public record Peer(
@@ -34,10 +35,10 @@ public record Peer(
         boolean disableMp) {
     /** The ASN that the router must have. */
     public sealed interface RemoteAsn {
-        /** {@code peerASN}, 1 to 2^32-1. */
+        /** A fixed {@code peerASN}, 1 to 2^32-1. */
         record Exactly(long asn) implements RemoteAsn {}
 
-        /** {@code dynamicASN}: ours, or any other. */
+        /** A {@code dynamicASN}, which requires either the local ASN or any other one. */
         enum Dynamic implements RemoteAsn {
             INTERNAL,
             EXTERNAL
@@ -45,12 +46,12 @@ public record Peer(
     }
 
     /**
-     * The TCP connection.
+     * The settings of the TCP connection.
      *
-     * @param address of the router; empty for an unnumbered session
-     * @param link name of the interface of an unnumbered session; else empty
-     * @param vrf name of the VRF device; empty = the default one
-     * @param password for TCP MD5 (RFC 2385), at most 80 bytes of UTF-8; empty = none
+     * @param address the router's address, or empty for an unnumbered session
+     * @param link the interface of an unnumbered session, otherwise empty
+     * @param vrf the name of the VRF device, or empty for the default VRF
+     * @param password the TCP MD5 password (RFC 2385) of at most 80 UTF-8 bytes, or empty for none
      */
     public record Transport(
             Optional<IpAddress> address,
@@ -59,12 +60,12 @@ public record Peer(
             Optional<IpAddress> source,
             String vrf,
             String password) {
-        /** The address, or else the interface. */
+        /** Returns the router's address, or the interface of an unnumbered session. */
         public String router() {
             return address.map(IpAddress::toString).orElse(link);
         }
 
-        /** Router and port, as metrics name a peer; never the password. */
+        /** Returns the router and port, as in the {@code peer} metric label. Never includes the password. */
         @Override
         public String toString() {
             return (address.filter(ip -> !ip.isV4()).isPresent() ? "[" + router() + "]" : router()) + ":" + port;
@@ -74,8 +75,8 @@ public record Peer(
     /**
      * The timers of RFC 4271 section 10.
      *
-     * @param hold whole seconds: 0 (no keepalives, no time-out), or 3 to 65535
-     * @param connect the longest pause between two attempts
+     * @param hold 3 to 65535 whole seconds, or 0 to disable keepalives and the timeout
+     * @param connect the maximum delay between two connection attempts
      */
     public record Timers(Duration hold, Duration keepalive, Duration connect) {
         public static final Timers DEFAULT =
@@ -96,7 +97,7 @@ public record Peer(
         return Arrays.stream(IpFamily.values()).filter(this::carries).toList();
     }
 
-    /** Whether routes of this family are sent on the session. */
+    /** Returns whether routes of this family are sent on the session. */
     public boolean carries(IpFamily family) {
         return dualStack || transport.address().map(ip -> ip.family() == family).orElse(true);
     }

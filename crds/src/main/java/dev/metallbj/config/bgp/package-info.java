@@ -1,7 +1,8 @@
 /**
- * What BGPPeer, BGPAdvertisement, Community and BFDProfile mean, with every name resolved and every default filled in.
+ * The validated model of BGPPeer, BGPAdvertisement, Community and BFDProfile, with references resolved and defaults
+ * applied.
  *
- * <p>Pure, immutable, any thread. Knows nothing of Kubernetes' classes or of BGP's messages.
+ * <p>The package is pure and its types are immutable. It does not depend on Kubernetes classes or BGP messages.
  */
 @NullMarked
 package dev.metallbj.config.bgp;

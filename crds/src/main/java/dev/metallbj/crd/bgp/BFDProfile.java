@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Timers of BFD as the user wrote them; {@link dev.metallbj.config.bgp.BfdProfile} is the checked form. */
+/** The BFDProfile custom resource. {@link dev.metallbj.config.bgp.BfdProfile} is its validated form. */
 @JsonClassDescription("Defines timers for BFD, which detects a failed path between a node and a router sooner than BGP"
         + " does. BGPPeers refer to a profile by name.")
 @Group(MetallbResource.GROUP)
@@ -46,7 +46,7 @@ public final class BFDProfile extends BgpResource<BFDProfile.Spec> {
         return spec();
     }
 
-    /** What the user wants. */
+    /** The unvalidated spec. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
             @JsonPropertyDescription(

@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is announced by BGP, as the user wrote it; {@link dev.metallbj.config.bgp.Advertisement} is the checked form. */
+/** The BGPAdvertisement custom resource. {@link dev.metallbj.config.bgp.Advertisement} is its validated form. */
 @JsonClassDescription(
         "Announces the IPs of pools with BGP, and selects the nodes, routers and Services to which that" + " applies.")
 @Group(MetallbResource.GROUP)
@@ -39,7 +39,7 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
         return spec();
     }
 
-    /** What the user wants; every list may be empty, which restricts nothing. */
+    /** The unvalidated spec. An empty list imposes no restriction. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @ValidationRule(
             value = "!has(self.serviceSelectors) || size(self.serviceSelectors) == 0"

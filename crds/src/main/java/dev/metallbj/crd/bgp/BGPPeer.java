@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A router as the user wrote it; {@link dev.metallbj.config.bgp.Peer} is the checked form. */
+/** The BGPPeer custom resource. {@link dev.metallbj.config.bgp.Peer} is its validated form. */
 @JsonClassDescription("Defines a router to which the nodes announce IPs with BGP.")
 @Group(MetallbResource.GROUP)
 @Version("v1beta2")
@@ -41,19 +41,19 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
         return spec();
     }
 
-    /** The Secret that holds the password, if one is named. */
+    /** Returns the name of the Secret that holds the password, if one is set. */
     public Optional<String> secretName() {
         return Optional.ofNullable(spec().passwordSecret())
                 .map(secret -> Blanks.trim(secret.name()))
                 .filter(name -> !name.isEmpty());
     }
 
-    /** The BFDProfile, if one is named. */
+    /** Returns the name of the BFDProfile, if one is set. */
     public Optional<String> profileName() {
         return Optional.of(Blanks.trim(spec().bfdProfile())).filter(name -> !name.isEmpty());
     }
 
-    /** What the user wants; a text that is left out is empty. */
+    /** The unvalidated spec. An omitted string is empty. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
             @JsonPropertyDescription("The AS number of the nodes. Must not be 0.")
@@ -164,14 +164,14 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
             @JsonPropertyDescription("If true, the node offers only the IP families that the session carries.")
             @Default("false")
             boolean disableMP) {
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "router " + peerAddress + link;
         }
     }
 
-    /** Where the password is. */
+    /** A reference to the Secret that holds the password. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record SecretName(
             @JsonPropertyDescription("The Secret's name.") String name,

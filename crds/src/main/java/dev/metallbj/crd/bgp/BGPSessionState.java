@@ -14,7 +14,10 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Written by a speaker: the state of one session. The kind is frr-k8s's; what its schema has no field for stands in annotations. */
+/**
+ * The BGPSessionState custom resource, in which a speaker reports one session. The schema is that of frr-k8s, so
+ * additional data is stored in annotations.
+ */
 @JsonClassDescription("Reports the state of the BGP session between one node and one router. Written by the speaker on"
         + " that node.")
 @Group("frrk8s.metallb.io")
@@ -28,30 +31,32 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "BFD", jsonPath = ".status.bfdStatus")
 @AdditionalPrinterColumn(name = "Reason", jsonPath = ".metadata.annotations.metallb\\.io/reason")
 public final class BGPSessionState extends MetallbResource {
-    /** Label with the node's name. */
+    /** The label that holds the node's name. */
     public static final String NODE_LABEL = "frrk8s.metallb.io/node";
 
-    /** Label with the router, as in the status. */
+    /** The label that holds the router, in the same form as the status. */
     public static final String PEER_LABEL = "frrk8s.metallb.io/peer";
 
-    /** Label with the VRF; empty for the default one. */
+    /** The label that holds the VRF. It is empty for the default VRF. */
     public static final String VRF_LABEL = "frrk8s.metallb.io/vrf";
 
-    /** The BGPPeer's name. */
+    /** The annotation that holds the BGPPeer's name. */
     public static final String PEER_ANNOTATION = "metallb.io/peer";
 
-    /** The number of routes sent. */
+    /** The annotation that holds the number of routes sent. */
     public static final String ROUTES_ANNOTATION = "metallb.io/routes";
 
-    /** When the session last came up or went down, RFC 3339. */
+    /** The annotation that holds the time at which the session last came up or went down, in RFC 3339 format. */
     public static final String SINCE_ANNOTATION = "metallb.io/since";
 
-    /** Why the session is down and what to change; absent when it is up. */
+    /**
+     * The annotation that explains why the session is down and suggests a fix. It is absent while the session is up.
+     */
     public static final String REASON_ANNOTATION = "metallb.io/reason";
 
     private @Nullable Status status;
 
-    /** Null between the creation of the object and the first write of its status. */
+    /** Returns the status, or null if it has not been written yet. */
     @JsonPropertyDescription("The state of the session.")
     public @Nullable Status getStatus() {
         return status;
@@ -61,7 +66,7 @@ public final class BGPSessionState extends MetallbResource {
         this.status = status;
     }
 
-    /** A text that is left out is empty. */
+    /** The state of the session. An omitted string is empty. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(

@@ -3,11 +3,11 @@ package dev.metallbj.crd.bgp;
 import dev.metallbj.config.bgp.BfdProfile;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one {@link BFDProfile} and turns it into its immutable form. */
+/** Validates a {@link BFDProfile} and converts it to its immutable form. */
 final class BfdProfileReader {
     private BfdProfileReader() {}
 
-    /** The profile, of use only if there is no problem. */
+    /** Returns the profile, which is usable only if validation recorded no problem. */
     static BfdProfile read(BFDProfile resource, FieldValidator fields) {
         BFDProfile.Spec spec = resource.getSpec();
         interval("spec.echoInterval", spec.echoInterval(), fields);

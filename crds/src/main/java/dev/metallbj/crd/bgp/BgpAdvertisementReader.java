@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one {@link BGPAdvertisement} and turns it into its immutable form. */
+/** Validates a {@link BGPAdvertisement} and converts it to its immutable form. */
 final class BgpAdvertisementReader {
-    /** What an UPDATE of 4096 bytes has room for beside the other attributes and a prefix. */
+    /** The space that an UPDATE of 4096 bytes has left after the other attributes and one prefix. */
     private static final int MAX_COMMUNITY_BYTES = 3600;
 
     private final BGPAdvertisement resource;
@@ -29,7 +29,7 @@ final class BgpAdvertisementReader {
         this.fields = fields;
     }
 
-    /** The advertisement, of use only if there is no problem. */
+    /** Returns the advertisement, which is usable only if validation recorded no problem. */
     Advertisement read(List<Pool> pools, CommunityResolver names) {
         List<Pool> selected = select(pools);
         return new Advertisement(
@@ -44,7 +44,10 @@ final class BgpAdvertisementReader {
                 communities(names));
     }
 
-    /** A last good form without the pools that have become smaller than its aggregates: those would draw traffic for other people's addresses. */
+    /**
+     * Returns the last valid version without the pools that have become smaller than its aggregates. Such aggregates
+     * would attract traffic for addresses outside the pool.
+     */
     static Advertisement withinPools(Advertisement last, List<Pool> pools) {
         Set<String> fitting = names(pools.stream()
                 .filter(pool -> last.pools().contains(pool.name()))

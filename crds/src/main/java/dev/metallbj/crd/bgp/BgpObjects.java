@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What users have written about BGP in the operator's namespace, in any order.
+ * The BGP resources in the operator's namespace, in any order.
  *
- * @param secrets by name; those that peers name are enough
+ * @param secrets the Secrets by name; only those that peers reference are needed
  */
 public record BgpObjects(
         List<BGPPeer> peers,
@@ -16,12 +16,12 @@ public record BgpObjects(
         List<BFDProfile> profiles,
         Map<String, PasswordSecret> secrets) {
     /**
-     * What counts of a Secret.
+     * The relevant parts of a Secret.
      *
      * @param password the decoded value of the key {@code password}
      */
     public record PasswordSecret(String type, Optional<String> password) {
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "Secret of type " + type;

@@ -16,10 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns BGP's objects into what is in force on one node. A function: no state, any thread.
+ * Converts the BGP resources into the effective configuration of one node. Stateless and thread-safe.
  *
- * <p>An error belongs to its object, which keeps its last good form or is ignored; the rest takes effect. Advertisements that clash in local
- * preference, and a peer with echo mode for IPv6, are named and stay in force: nobody loses a route over that.
+ * <p>An error affects only its object, which keeps its last valid version or is ignored. Advertisements with
+ * conflicting local preferences and peers that use echo mode with IPv6 are reported but stay in effect, so that no
+ * Service loses a route.
  */
 public final class BgpParser {
     private record Candidate(Peer peer, FieldValidator fields) {}
@@ -36,9 +37,9 @@ public final class BgpParser {
     }
 
     /**
-     * Nothing is said of peers and advertisements that do not select the node.
+     * Parses the resources. Problems of peers and advertisements that do not select the node are not reported.
      *
-     * @param before the last result for this node, or {@link BgpConfig#EMPTY}
+     * @param before the previous result for this node, or {@link BgpConfig#EMPTY}
      */
     public static ParsedBgp parse(
             BgpObjects objects, List<Pool> pools, Map<String, String> nodeLabels, BgpConfig before) {
@@ -113,7 +114,7 @@ public final class BgpParser {
         return candidates;
     }
 
-    /** The peer that has a connection keeps it. */
+    /** Keeps one peer for each connection. A peer that already uses the connection has priority. */
     private List<Peer> deduplicateConnections(List<Candidate> candidates, List<Advertisement> advertisements) {
         candidates.sort(Comparator.comparing(candidate -> isNewConnection(candidate.peer())));
         List<Peer> effective = new ArrayList<>();
@@ -166,7 +167,8 @@ public final class BgpParser {
                 .map(last -> BgpAdvertisementReader.withinPools(last, pools));
     }
 
-    // Of two that clash the newer is at fault; and a cache has no order, but the messages must have one.
+    // A conflict is attributed to the newer object. Sorting also keeps the messages stable, because a cache has no
+    // order.
     private static <T extends BgpResource<?>> List<T> sortByAge(List<T> resources) {
         Comparator<T> age = Comparator.comparing(
                 resource -> requireNonNullElse(resource.getMetadata().getCreationTimestamp(), ""));

@@ -10,10 +10,10 @@ import dev.metallbj.crd.MetallbResource;
 import java.util.List;
 
 /**
- * A kind of BGP that users write. Such objects may have been stored without a schema, so reading one never fails: what does not fit is
- * left out of the spec and remembered, and the parser names it.
+ * The base class of the BGP resources that users write. They may have been stored without a schema, so deserialization
+ * never fails. It omits and records invalid fields, and the parser reports them.
  *
- * @param <S> the spec
+ * @param <S> the type of the spec
  */
 public abstract sealed class BgpResource<S extends Record> extends MetallbResource
         permits BGPPeer, BGPAdvertisement, Community, BFDProfile {

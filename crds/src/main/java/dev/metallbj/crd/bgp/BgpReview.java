@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one object has or brings that is about to be stored. What another object may still bring (a profile, a Secret, a community's name) is not
- * asked for, and the problems of others are not held against it: a broken configuration must be open to repair. Functions, any thread.
+ * The admission check of one BGP resource. It ignores unresolved references to a profile, Secret or community, which
+ * may be created later. It also ignores the errors of other objects, so that users can repair a broken configuration.
+ * Immutable.
  *
- * @param problems on whatever node
- * @param clashes with other objects; none as long as there are problems
+ * @param problems the errors of the object itself, which apply on every node
+ * @param clashes the conflicts with other objects; empty if there are problems
  */
 public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<String> warnings) {
-    /** A problem on those nodes that both objects select. */
+    /** A conflict that occurs on the nodes that both objects select. */
     public record Clash(ConfigProblem problem, List<LabelSelector> ownNodes, List<LabelSelector> otherNodes) {
         boolean isEverywhere() {
             return ownNodes.isEmpty() && otherNodes.isEmpty();
@@ -30,7 +31,7 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         }
     }
 
-    /** Of a peer among all that are stored; one of its name is what it replaces. */
+    /** Checks a peer against the stored peers, except the one with the same name that it replaces. */
     public static BgpReview of(BGPPeer resource, List<BGPPeer> stored) {
         FieldValidator fields = new FieldValidator(resource);
         Peer peer = new PeerReader(resource, fields).read(Map.of(), Map.of());
@@ -48,7 +49,7 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         return from(fields, clashes);
     }
 
-    /** Of an advertisement among all that are stored; one of its name is what it replaces. */
+    /** Checks an advertisement against the stored ones, except the one with the same name that it replaces. */
     public static BgpReview of(
             BGPAdvertisement resource, List<BGPAdvertisement> stored, List<Pool> pools, List<Community> communities) {
         CommunityResolver names = names(communities);
@@ -69,26 +70,26 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         return from(fields, clashes);
     }
 
-    /** Of a Community among all that are stored; one of its name is what it replaces. */
+    /** Checks a Community against the stored ones, except the one with the same name that it replaces. */
     public static BgpReview of(Community resource, List<Community> stored) {
         FieldValidator fields = new FieldValidator(resource);
         names(without(resource, stored)).define(resource, fields);
         return from(fields, List.of());
     }
 
-    /** Of a profile, which depends on nothing else. */
+    /** Checks a profile, which does not depend on other objects. */
     public static BgpReview of(BFDProfile resource) {
         FieldValidator fields = new FieldValidator(resource);
         BfdProfileReader.read(resource, fields);
         return from(fields, List.of());
     }
 
-    /** Whether the answer of {@link #problemsOn} depends on the nodes. */
+    /** Returns whether the result of {@link #problemsOn} depends on the nodes. */
     public boolean needsNodes() {
         return !clashes.stream().allMatch(Clash::isEverywhere);
     }
 
-    /** The problems, or else the clashes that arise on one of these nodes, given by their labels. */
+    /** Returns the object's own problems or, if it has none, its conflicts on the nodes with these labels. */
     public List<ConfigProblem> problemsOn(Collection<Map<String, String>> nodes) {
         return problems.isEmpty()
                 ? clashes.stream()

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 
-/** Names for BGP communities, as the user wrote them. */
+/** The Community custom resource, which defines names for BGP communities. */
 @JsonClassDescription("Defines names for BGP communities, for use in BGPAdvertisements.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
@@ -26,13 +26,13 @@ public final class Community extends BgpResource<Community.Spec> {
         return spec();
     }
 
-    /** What the user wants. */
+    /** The unvalidated spec. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Spec(
             @JsonPropertyDescription("The named communities. Each name must be unique in the namespace.")
             List<Alias> communities) {}
 
-    /** One name. */
+    /** A named community. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Alias(
             @JsonPropertyDescription("The name by which BGPAdvertisements refer to the community.")

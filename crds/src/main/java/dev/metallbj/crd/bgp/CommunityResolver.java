@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The names that {@link Community} objects define, and what a text in an advertisement means with them. */
+/** Resolves the communities in an advertisement, using the names that {@link Community} objects define. */
 final class CommunityResolver {
     private static final Pattern STANDARD = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
     private static final Pattern LARGE = Pattern.compile("large:(\\d{1,18}):(\\d{1,18}):(\\d{1,18})");
@@ -17,7 +17,7 @@ final class CommunityResolver {
             "is not a valid community; use two numbers up to 65535, such as 64512:100, or large: followed"
                     + " by three numbers up to 4294967295, such as large:64512:1:2";
 
-    // RFC 1997, 3765, 7999 and 8326.
+    // These are defined in RFC 1997, 3765, 7999 and 8326.
     private static final Map<String, CommunityValue> WELL_KNOWN = Map.of(
             "no-export", CommunityValue.standard(65535, 65281),
             "no-advertise", CommunityValue.standard(65535, 65282),
@@ -29,7 +29,10 @@ final class CommunityResolver {
 
     private final Map<String, Definition> defined = new HashMap<>();
 
-    /** The first definition of a name holds. A bad entry does not spoil the others of its object. */
+    /**
+     * Adds the names of a Community. The first definition of a name wins, and an invalid entry does not affect the
+     * others.
+     */
     void define(Community resource, FieldValidator fields) {
         List<Community.Alias> aliases = resource.getSpec().communities();
         for (int i = 0; i < aliases.size(); i++) {
@@ -50,7 +53,10 @@ final class CommunityResolver {
         }
     }
 
-    /** Empty after a problem was added. A defined name wins over every other reading. */
+    /**
+     * Returns the community, or records a problem and returns empty. A defined name has priority over a well-known name
+     * or a number.
+     */
     Optional<CommunityValue> resolve(String field, String text, FieldValidator fields) {
         Definition definition = defined.get(text);
         if (definition != null) {

@@ -9,11 +9,14 @@ import dev.metallbj.config.bgp.Peer;
 import java.util.List;
 import java.util.Optional;
 
-/** What objects that are each right may not say together on one node. The problem is added to the fields of the first. */
+/**
+ * Detects conflicts between objects that are individually valid. Each conflict is recorded as a problem of the first
+ * object.
+ */
 final class ConflictRules {
     private ConflictRules() {}
 
-    /** Whether a router could not tell the two apart. */
+    /** Returns whether a router could not distinguish the connections of the two peers. */
     static boolean sameConnection(Peer one, Peer other) {
         Peer.Transport a = one.transport();
         Peer.Transport b = other.transport();
@@ -34,7 +37,10 @@ final class ConflictRules {
                         + " that select different nodes");
     }
 
-    /** A pool whose routes get two local preferences. With serviceSelectors that is decided for each Service, by the speaker. */
+    /**
+     * Returns a pool whose routes would get two local preferences. With serviceSelectors, the speaker checks this for
+     * each Service instead.
+     */
     static Optional<Pool> conflictingPool(Advertisement one, Advertisement other, List<Pool> pools) {
         boolean commonPeer = one.peers().isEmpty() || one.peers().stream().anyMatch(other::isFor);
         if (one.localPref() == other.localPref()
@@ -61,7 +67,7 @@ final class ConflictRules {
                         + "; make them equal, or give them different peers, nodes or aggregation lengths");
     }
 
-    /** As in MetalLB, whose echo packets exist for IPv4 only. */
+    /** Rejects echo mode for a peer with IPv6 routes, as MetalLB does because its echo packets are IPv4 only. */
     static void checkEcho(Peer peer, List<Advertisement> advertisements, List<Pool> pools, FieldValidator fields) {
         BfdProfile profile = peer.bfd().orElse(null);
         if (profile == null || !profile.echo()) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that the kinds of BGP have in common, and what they found in one object. */
+/** Provides the field checks that all BGP resources share, and collects the problems and warnings of one object. */
 final class FieldValidator {
     static final long MAX_UINT32 = 0xffff_ffffL;
     static final String NODE_SELECTORS = "spec.nodeSelectors";
@@ -28,7 +28,10 @@ final class FieldValidator {
         this.found = new ProblemList(resource.describe(), new ArrayList<>());
     }
 
-    /** Misfits alone if there are any: what else is found may only follow from their being left out. */
+    /**
+     * Returns the problems. If there are schema violations, it returns only those, because the omitted fields can cause
+     * follow-up errors.
+     */
     List<ConfigProblem> problems() {
         if (resource.violations().isEmpty()) {
             return found.all();
@@ -47,7 +50,9 @@ final class FieldValidator {
         return warnings;
     }
 
-    /** Whether the object is surely not meant for the node; with broken selectors that cannot be told. */
+    /**
+     * Returns whether the object certainly does not select the node. The result is false if its selectors are invalid.
+     */
     boolean excludes(List<LabelSelector> nodeSelectors, Map<String, String> nodeLabels) {
         return !LabelSelector.anyOrNone(nodeSelectors, nodeLabels)
                 && Stream.concat(problems().stream(), found.all().stream())
@@ -67,7 +72,7 @@ final class FieldValidator {
         warnings.add(new ConfigProblem(ConfigProblem.Rule.OTHER, found.object(), field, value.toString(), explanation));
     }
 
-    /** The number, or {@code otherwise} if it is left out or refused. */
+    /** Returns the number, or {@code otherwise} if it is omitted or out of range. */
     long number(String field, @Nullable Long value, long min, long max, long otherwise) {
         if (value == null) {
             return otherwise;
@@ -79,7 +84,7 @@ final class FieldValidator {
         return value;
     }
 
-    /** Without blanks around them; none may stand twice. */
+    /** Returns the names without surrounding whitespace, and rejects duplicates. */
     List<String> names(String field, List<String> names) {
         Set<String> seen = new HashSet<>();
         for (int i = 0; i < names.size(); i++) {

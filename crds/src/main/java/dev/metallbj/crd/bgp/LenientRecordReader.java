@@ -13,9 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records from JSON of any shape. What is missing or does not fit becomes empty, false or null; what does not fit is noted. */
+/**
+ * Creates records from JSON of any shape. A missing or invalid value becomes empty, false or null, and an invalid one
+ * is also recorded.
+ */
 final class LenientRecordReader {
-    /** A field of the wrong type, or one that the record does not have; the parts are those of a {@code ConfigProblem}. */
+    /**
+     * An unknown field or a field of the wrong type. The components have the same meaning as in {@code ConfigProblem}.
+     */
     record SchemaViolation(String field, String value, String explanation) {}
 
     private static final int MAX_FIELD_LENGTH = 200;
@@ -26,7 +31,7 @@ final class LenientRecordReader {
         return violations;
     }
 
-    /** The components may be texts, booleans, Longs, records, and lists and maps of those. */
+    /** Reads a record whose components are strings, booleans, Longs, records, or lists and maps of those. */
     <R> R read(Class<R> type, String field, JsonNode json) {
         fits(json.isObject(), field, json, "must be a map of fields");
         RecordComponent[] components = type.getRecordComponents();
@@ -52,7 +57,10 @@ final class LenientRecordReader {
         }
     }
 
-    /** Its value is not shown: it may be a misspelt password. So may what follows a colon without a blank in YAML's flow style. */
+    /**
+     * Records an unknown field without its value, which could be a password under a misspelled key. The name is
+     * truncated too, because in YAML flow style a missing space after the colon makes the value part of the key.
+     */
     void unknown(String field, String remedy) {
         addViolation(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
     }

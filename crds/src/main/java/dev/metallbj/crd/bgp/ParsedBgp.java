@@ -5,11 +5,11 @@ import dev.metallbj.config.bgp.BgpConfig;
 import java.util.List;
 
 /**
- * What BGP's objects mean for one node.
+ * The result of parsing the BGP resources for one node.
  *
- * @param config to be put in force, also when there are problems
- * @param problems what has to be corrected
- * @param warnings what is legal and probably not meant
+ * @param config the configuration to apply, even if there are problems
+ * @param problems the errors that users must correct
+ * @param warnings the settings that are valid but probably unintended
  */
 public record ParsedBgp(BgpConfig config, List<ConfigProblem> problems, List<ConfigProblem> warnings) {
     public ParsedBgp {

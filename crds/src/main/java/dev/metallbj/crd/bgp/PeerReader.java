@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one {@link BGPPeer} and turns it into its immutable form. */
+/** Validates a {@link BGPPeer} and converts it to its immutable form. */
 final class PeerReader {
     static final int MAX_PORT = 16_384;
 
@@ -31,7 +31,7 @@ final class PeerReader {
         this.fields = fields;
     }
 
-    /** The peer, of use only if there is no problem. */
+    /** Returns the peer, which is usable only if validation recorded no problem. */
     Peer read(Map<String, BfdProfile> profiles, Map<String, BgpObjects.PasswordSecret> secrets) {
         if (spec.myASN() == null) {
             fields.reject("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");

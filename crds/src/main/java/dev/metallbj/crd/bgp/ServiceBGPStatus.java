@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Written by a speaker: the peers that its node announces a Service to. */
+/** The ServiceBGPStatus custom resource, in which a speaker lists the peers that its node announces a Service to. */
 @JsonClassDescription("Reports the routers to which one node announces a Service. Written by the speaker on that node.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
@@ -26,18 +26,18 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "Service Name", jsonPath = ".status.serviceName")
 @AdditionalPrinterColumn(name = "Service Namespace", jsonPath = ".status.serviceNamespace")
 public final class ServiceBGPStatus extends MetallbResource {
-    /** Label with the node's name. */
+    /** The label that holds the node's name. */
     public static final String NODE_LABEL = ServiceL2Status.NODE_LABEL;
 
-    /** Label with the Service's name. */
+    /** The label that holds the Service's name. */
     public static final String SERVICE_NAME_LABEL = ServiceL2Status.SERVICE_NAME_LABEL;
 
-    /** Label with the Service's namespace. */
+    /** The label that holds the Service's namespace. */
     public static final String SERVICE_NAMESPACE_LABEL = ServiceL2Status.SERVICE_NAMESPACE_LABEL;
 
     private @Nullable Status status;
 
-    /** Null between the creation of the object and the first write of its status. */
+    /** Returns the status, or null if it has not been written yet. */
     @JsonPropertyDescription("Where the Service is announced.")
     public @Nullable Status getStatus() {
         return status;
@@ -47,13 +47,13 @@ public final class ServiceBGPStatus extends MetallbResource {
         this.status = status;
     }
 
-    /** It may have been stored without a schema. */
+    /** Reads the status leniently, because it may have been stored without a schema. */
     @JsonSetter("status")
     void readStatus(JsonNode stored) {
         status = stored.isObject() ? new LenientRecordReader().read(Status.class, "status", stored) : null;
     }
 
-    /** Node and Service never change. */
+    /** The announcement. Its node and Service are immutable. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Status(
             @JsonPropertyDescription("The node that announces the Service.")

@@ -6,7 +6,7 @@ import dev.metallbj.text.GoDuration;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Checks the times of one {@link BGPPeer} and fills in those that follow from the others. */
+/** Validates the timers of a {@link BGPPeer} and derives the omitted ones. */
 final class TimersReader {
     private static final String HOLD = "spec.holdTime";
     private static final String KEEPALIVE = "spec.keepaliveTime";
@@ -14,12 +14,12 @@ final class TimersReader {
     private static final int MAX_SECONDS = 0xffff;
     private static final String INVALID_DURATION = "is not a duration; use a number with a unit, such as 90s or 1m30s";
 
-    /** Reading a number takes time by the square of its length. */
+    /** Limits the input, because parsing a number takes quadratic time. */
     private static final int MAX_DURATION_LENGTH = 64;
 
     private TimersReader() {}
 
-    /** The timers, of use only if there is no problem. */
+    /** Returns the timers, which are usable only if validation recorded no problem. */
     static Peer.Timers read(BGPPeer.Spec spec, FieldValidator fields) {
         Optional<Duration> givenHold = duration(HOLD, spec.holdTime(), fields);
         Optional<Duration> givenKeepalive = duration(KEEPALIVE, spec.keepaliveTime(), fields);
@@ -27,7 +27,7 @@ final class TimersReader {
                 .or(() -> givenKeepalive.map(time -> time.multipliedBy(3)))
                 .orElse(Peer.Timers.DEFAULT.hold());
         Duration wholeHold = Duration.ofSeconds(hold.toSeconds());
-        // Without keepalives a session that has a hold time would only die.
+        // A keepaliveTime of 0 counts as omitted, because without keepalives the hold timer would expire.
         Duration keepalive = givenKeepalive.filter(time -> !time.isZero()).orElse(wholeHold.dividedBy(3));
         if (!hold.isZero() && (hold.toSeconds() < 3 || hold.toSeconds() > MAX_SECONDS)) {
             String source = givenHold.isPresent()

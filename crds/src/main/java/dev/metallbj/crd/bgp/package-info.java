@@ -1,8 +1,9 @@
 /**
- * The custom resources of BGP as Java classes, and their translation into {@link dev.metallbj.config.bgp.BgpConfig}.
+ * The BGP custom resources as Java classes, and their conversion to {@link dev.metallbj.config.bgp.BgpConfig}.
  *
- * <p>Owns their field names, defaults and bounds; the manifests in {@code crds/manifests} are generated from these classes. Runs on the
- * caller's thread; holds no state and does no I/O. Must not know: Services, sessions, the network.
+ * <p>This package defines their field names, defaults and limits, and the manifests in {@code crds/manifests} are
+ * generated from it. It runs on the caller's thread, has no shared state and does no I/O. It does not depend on
+ * Services, sessions or the network.
  */
 @NullMarked
 package dev.metallbj.crd.bgp;

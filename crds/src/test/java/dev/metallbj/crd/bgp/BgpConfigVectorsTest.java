@@ -30,11 +30,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The original's verdict on BGP configurations ({@code bgp-config.json}): that of its FRR mode, but for the differences named here. */
+/**
+ * Compares validation with MetalLB's FRR mode ({@code bgp-config.json}). The constants list the intended differences.
+ */
 class BgpConfigVectorsTest {
     private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-    /** Sessions are independent of each other, and well-known communities have names. */
+    /**
+     * These are accepted here, because sessions are independent of each other and well-known communities have names.
+     */
     private static final Set<String> ACCEPTED_HERE = Set.of(
             "two peers with one address and different sources",
             "two peers with one address and different ports",
@@ -42,7 +46,7 @@ class BgpConfigVectorsTest {
             "two peers with different local ASNs",
             "a well-known name");
 
-    /** The original takes them for 0, or lets them wrap. */
+    /** MetalLB treats these as 0 or lets them overflow. */
     private static final Set<String> BAD_HOLD_TIMES = Set.of("hold time under a second", "hold time above 16 bits");
 
     private record Case(JsonNode json, BgpObjects objects, List<Pool> pools, List<Map<String, String>> nodes) {
@@ -82,10 +86,10 @@ class BgpConfigVectorsTest {
             assertEquals(List.of(), problems, one::toString);
         } else {
             if (problems.isEmpty() && !one.note().startsWith("two ")) {
-                // The bad object selects none of the case's nodes; it is named as soon as there is one.
+                // The invalid object selects none of the case's nodes, so it is reported only with more nodes.
                 problems = problems(parse(one, anyNodes));
             }
-            // Which of two that clash is named is a matter of order.
+            // Which of two conflicting objects is reported depends on their order.
             String name =
                     one.note().startsWith("two ") ? "" : verdict.path("name").asText();
             assertNamed(

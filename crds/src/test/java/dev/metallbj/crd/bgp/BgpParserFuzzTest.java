@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Seeded objects with any value in any field, as they can be stored without a schema; {@code -Dfuzz.inputs=N} sets how many. */
+/**
+ * Parses objects with seeded random values in any field, as they can be stored without a schema.
+ * {@code -Dfuzz.inputs=N} sets the number of objects.
+ */
 class BgpParserFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 5_000);
     private static final long SEED = Long.getLong("fuzz.seed", 4271);

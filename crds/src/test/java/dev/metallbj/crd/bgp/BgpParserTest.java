@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is in force while objects are wrong, and what is said about them. */
+/** Checks which configuration stays in effect while objects are invalid, and which problems are reported. */
 class BgpParserTest {
     private final ParserFixture cluster = new ParserFixture();
 
@@ -152,7 +152,7 @@ class BgpParserTest {
                 BGPPeer.class, name, "{myASN: 64500, peerASN: 64501, peerAddress: 192.0.2." + host + ", " + more + "}");
     }
 
-    /** The configuration, which has just the problems that begin with these words. */
+    /** Returns the configuration after asserting that it has exactly the problems with these prefixes. */
     private BgpConfig effective(String... problems) {
         ParsedBgp parsed = cluster.parse();
         assertEquals(problems.length, parsed.problems().size(), parsed::toString);

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The objects of a namespace as one speaker sees them over time. */
+/** Holds the objects of a namespace and parses them repeatedly, as one speaker does. */
 final class ParserFixture {
     static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
@@ -24,7 +24,7 @@ final class ParserFixture {
         apply(IPAddressPool.class, "main", "{addresses: [198.51.100.0/24]}");
     }
 
-    /** Creates or replaces; the spec is YAML. */
+    /** Creates or replaces an object with this YAML spec. */
     void apply(Class<? extends MetallbResource> kind, String name, String spec) {
         String yaml = "apiVersion: v\nkind: %s\nmetadata: {name: %s}\nspec: %s\nstatus: {}"
                 .formatted(kind.getSimpleName(), name, spec);

@@ -8,14 +8,17 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.List;
 import java.util.Map;
 
-/** Writes BGP's objects into a lab, each from one line of YAML. */
+/** Creates BGP resources in a lab, each from one line of YAML. */
 public record BgpManifests(Lab lab) {
-    /** The address of the Service that {@link #dns} makes; it answers by UDP on {@link #PORT}. */
+    /** The IP of the Service that {@link #dns} creates. It replies to UDP on {@link #PORT}. */
     public static final String IP = "192.0.2.53";
 
     public static final int PORT = 53;
 
-    /** Makes or replaces an object of the operator's namespace; {@code spec} is without its braces. */
+    /**
+     * Creates or replaces an object in the operator's namespace. {@code spec} is YAML in flow style without the outer
+     * braces.
+     */
     public void apply(String kind, String name, String spec) {
         lab.apiServer()
                 .manifests()
@@ -26,7 +29,9 @@ public record BgpManifests(Lab lab) {
                         Map.of());
     }
 
-    /** A BGPPeer with the router's name that fits its default configuration, and has these fields too. */
+    /**
+     * Creates a BGPPeer that is named after the router and matches its default configuration, with additional fields.
+     */
     public void peer(Router router, String more) {
         apply(
                 "BGPPeer",
@@ -42,7 +47,7 @@ public record BgpManifests(Lab lab) {
         return objects(kind).list().getItems();
     }
 
-    /** A Secret with a password. */
+    /** Creates a Secret with a password. */
     public void secret(String name, String type, String password) {
         lab.apiServer()
                 .manifests()
@@ -53,7 +58,10 @@ public record BgpManifests(Lab lab) {
                         Map.of());
     }
 
-    /** A pool, an advertisement and the Service {@code default/dns}, all of this name, with an endpoint on each node; IPv6 is 2001:db8:100::53. */
+    /**
+     * Creates a pool, an advertisement and a dual-stack Service, all named {@code dns}, with an endpoint on each node.
+     * The Service is in the namespace {@code default}, and its IPv6 address is 2001:db8:100::53.
+     */
     public void dns(String trafficPolicy) {
         apply("IPAddressPool", "dns", "addresses: [192.0.2.48/28, '2001:db8:100::/120']");
         apply("BGPAdvertisement", "dns", "ipAddressPools: [dns]");

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** BIRD 2, with BFD, and with its IPv4 routes in the kernel. */
+/** Runs BIRD 2 with BFD. It installs its IPv4 routes in the kernel. */
 public final class Bird extends Router {
     public Bird(Lab lab, Host host) {
         super(lab.processes(), host, "bird.conf");
@@ -26,12 +26,12 @@ public final class Bird extends Router {
                 file("bird.ctl"));
     }
 
-    /** What birdc prints for a command. */
+    /** Returns the output of a birdc command. */
     public String birdc(String command) {
         return Commands.run("birdc", "-s", file("bird.ctl"), command);
     }
 
-    /** How many of its BFD sessions are up. */
+    /** Returns the number of BFD sessions that are up. */
     public long bfdSessionsUp() {
         return birdc("show bfd sessions")
                 .lines()
@@ -39,7 +39,7 @@ public final class Bird extends Router {
                 .count();
     }
 
-    /** How many IPv4 paths it has. */
+    /** Returns the number of IPv4 paths. */
     public int routeCount() {
         return Integer.parseInt(matches("(\\d+) of", birdc("show route table master4 count"))
                 .findFirst()

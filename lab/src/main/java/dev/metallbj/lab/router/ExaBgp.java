@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** ExaBGP, with the first node as its only neighbour. It has no table: its routes are what the messages that it has parsed add up to. */
+/**
+ * Runs ExaBGP with the first node as its only neighbor. ExaBGP has no routing table, so this class replays the messages
+ * that it has received.
+ */
 public final class ExaBgp extends Router {
     public ExaBgp(Lab lab, Host host) {
         super(lab.processes(), host, "exabgp.conf");
@@ -15,7 +18,7 @@ public final class ExaBgp extends Router {
 
     @Override
     void launch(String configuration) {
-        // The shell has to stay: ExaBGP ends when the receiver's output is closed.
+        // The shell must keep running, because ExaBGP exits when the receiver's output is closed.
         String receiver = "/bin/sh " + write("received.sh", "cat >> " + write("received.json", "") + "\nexit\n");
         daemon(
                 "exabgp",

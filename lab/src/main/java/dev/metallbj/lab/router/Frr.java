@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** FRR with zebra, which puts the routes into the kernel, and with BFD. */
+/** Runs FRR with BFD and with zebra, which installs the routes in the kernel. */
 public final class Frr extends Router {
-    /** Its daemons leave folders there when they are killed; the mount is theirs alone. */
+    /** Mounts a private tmpfs, because killed daemons leave directories in {@code /var/tmp/frr}. */
     private static final String PRIVATE_TMP_SCRIPT =
             "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
 
@@ -42,7 +42,7 @@ public final class Frr extends Router {
         await(() -> run("ss", "-Hlx").contains(name + ".vty"));
     }
 
-    /** What vtysh prints for these commands. */
+    /** Returns the output of these vtysh commands. */
     public String vtysh(String... commands) {
         return Commands.run("vtysh", "--vty_socket", folder().toString(), "-c", String.join("\n", commands));
     }
@@ -52,12 +52,12 @@ public final class Frr extends Router {
         vtysh("configure terminal", "router bgp", String.join("\n", lines));
     }
 
-    /** The answer to {@code show WHAT json}. */
+    /** Returns the output of {@code show WHAT json}. */
     public JsonNode show(String what) {
         return json(vtysh("show " + what + " json"));
     }
 
-    /** How many of its BFD sessions are up. */
+    /** Returns the number of BFD sessions that are up. */
     public long bfdSessionsUp() {
         return show("bfd peers")
                 .valueStream()

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** GoBGP: a table of routes, and no forwarding. */
+/** Runs GoBGP, which keeps a routing table but does not forward packets. */
 public final class GoBgp extends Router {
     public GoBgp(Lab lab, Host host) {
         super(lab.processes(), host, "gobgp.toml");

@@ -3,10 +3,10 @@ package dev.metallbj.lab.router;
 import java.util.Set;
 
 /**
- * One path, as a router itself tells it.
+ * A path as the router reports it.
  *
- * @param asPath numbers with blanks between them
- * @param localPref 100 where the router shows none
- * @param communities as {@code 64512:1} and {@code 64512:1:2}
+ * @param asPath the AS numbers, separated by spaces
+ * @param localPref the local preference, or 100 if the router shows none
+ * @param communities in the form {@code 64512:1} or {@code 64512:1:2}
  */
 public record ReceivedRoute(String nextHop, String asPath, long localPref, Set<String> communities) {}

@@ -27,9 +27,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** A machine on another link of a router, which reaches Services only by what the router has learnt. Its many UDP flows are spread by ECMP. */
+/**
+ * A client behind a router, which reaches Services only through the routes that the router has learned. It uses many
+ * UDP flows, which ECMP spreads over the nodes.
+ */
 public final class RoutedClient {
-    /** So many that a node of three gets none once in a billion times. */
+    /** With this many flows, the chance that one of three nodes gets none is one in a billion. */
     private static final int FLOWS = 54;
 
     private static final Duration SEND_INTERVAL = Duration.ofMillis(20);
@@ -37,17 +40,21 @@ public final class RoutedClient {
     private static final int MAX_ROUNDS = 15_000;
 
     /**
-     * What the flows have seen.
+     * The result of a measurement.
      *
-     * @param outage the longest time that one flow got no answer
-     * @param moved flows that were answered by more than one node: connections that would have broken
-     * @param flowsByNode who answered each flow last
+     * @param outage the longest time that a flow got no reply
+     * @param moved the number of flows that got replies from more than one node, which would have broken a connection
+     * @param flowsByNode the number of flows whose last reply came from each node
      */
     public record Seen(int sent, int lost, Duration outage, int moved, Map<String, Integer> flowsByNode) {}
 
     private final Namespace namespace;
 
-    /** @param index its place in the address plan, from 1 */
+    /**
+     * Creates the client and its link to the router.
+     *
+     * @param index the client's position in the address plan, starting at 1
+     */
     public RoutedClient(Lab lab, Router router, int index) {
         namespace = lab.segment().addClient("behind" + index, index).namespace();
         String own = "203.0.113." + (2 * index + 1);
@@ -69,12 +76,12 @@ public final class RoutedClient {
         lab.nodes().forEach(node -> node.host().namespace().ip("route", "add", own, "via", router.address()));
     }
 
-    /** The nodes that answer now. */
+    /** Returns the nodes that currently reply. */
     public Set<String> nodes(String ip, int port) {
         return during(ip, port, () -> {}).flowsByNode().keySet();
     }
 
-    /** Sends on each flow every 20 ms, from before the action until after it; five minutes at most. */
+    /** Sends on each flow every 20 ms while the action runs, for at most five minutes. */
     public Seen during(String ip, int port, Runnable action) {
         InetSocketAddress target = new InetSocketAddress(InetAddress.ofLiteral(ip), port);
         List<Flow> flows = namespace.call(
@@ -151,7 +158,7 @@ public final class RoutedClient {
             }
         }
 
-        /** An answer is the node's name and what was sent. */
+        /** Reads the replies. Each contains the node's name and the request. */
         void receive() {
             try {
                 while (channel.receive(buffer.clear()) != null) {

@@ -24,7 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A routing daemon on a machine of its own, by default in AS 64513 for nodes in AS 64512 ({@code lab/routers}). Ends with the lab. */
+/**
+ * A routing daemon on its own host, which stops with the lab. The default configurations in {@code lab/routers} use AS
+ * 64513 for the router and AS 64512 for the nodes.
+ */
 public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,7 +43,7 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
         this.defaultFile = defaultFile;
     }
 
-    /** Why there can be no routers on this machine; empty if there can. */
+    /** Returns the reason why routers cannot run on this machine, or empty if they can. */
     public static Optional<String> unavailable() {
         return Stream.of("vtysh", "birdc", "gobgpd", "exabgp")
                 .filter(program -> Commands.find(program).isEmpty())
@@ -48,23 +51,23 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
                 .map(program -> program + " is missing: lab/setup/packages.sh routers installs it");
     }
 
-    /** The paths that it has for a prefix now. */
+    /** Returns the router's current paths for a prefix. */
     public abstract Set<ReceivedRoute> routes(String prefix);
 
     abstract void launch(String configuration);
 
-    /** Starts it; listens when this returns. */
+    /** Starts the router and waits until it listens. */
     public void start() {
         start(UnaryOperator.identity());
     }
 
-    /** As {@link #start()}, with an edited configuration. */
+    /** Starts the router with an edited configuration and waits until it listens. */
     public void start(UnaryOperator<String> edit) {
         launch(edit.apply(read(ProjectFiles.get("lab/routers/" + defaultFile))).replace("ROUTER_ID", address()));
         await(() -> !run("ss", "-Hltn", "sport = 179").isBlank());
     }
 
-    /** As a crash would. */
+    /** Kills the daemons to simulate a crash. */
     public void kill() {
         daemons.reversed().forEach(Child::kill);
         daemons.clear();
@@ -78,12 +81,12 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
         return host.addresses().v4();
     }
 
-    /** In the order of their start. */
+    /** Returns the daemons in the order in which they started. */
     public List<Child> daemons() {
         return List.copyOf(daemons);
     }
 
-    /** The next hops of {@link #routes}. */
+    /** Returns the next hops of {@link #routes}. */
     public Set<String> nextHops(String prefix) {
         return routes(prefix).stream().map(ReceivedRoute::nextHop).collect(Collectors.toCollection(TreeSet::new));
     }
@@ -137,7 +140,7 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
         }
     }
 
-    /** What a program says before its JSON is skipped. */
+    /** Parses the output of a command, skipping any text before the JSON. */
     static JsonNode json(String text) {
         try {
             return JSON.readTree(text.replaceFirst("^[^{\\[]*", ""));

@@ -1,4 +1,7 @@
-/** Real BGP routers on the lab's segment, what they have received, and a client behind them. One thread for each. */
+/**
+ * Runs real BGP routers on the lab's segment, reads their routes and sends traffic through them. The classes are not
+ * thread-safe.
+ */
 @NullMarked
 package dev.metallbj.lab.router;
 

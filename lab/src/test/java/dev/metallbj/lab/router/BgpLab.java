@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Controller and speakers with one Service that is meant for BGP, and what tests ask of them. One test thread. */
+/** A lab with the controller, the speakers and one Service for BGP, and methods that inspect it. Not thread-safe. */
 final class BgpLab implements AutoCloseable {
     static final String PREFIX = BgpManifests.IP + "/32";
     static final String PREFIX_V6 = "2001:db8:100::53/128";
@@ -61,7 +61,7 @@ final class BgpLab implements AutoCloseable {
         return nodes.stream().map(node -> node.addresses().v4()).collect(Collectors.toSet());
     }
 
-    /** A field of the status of each object of a kind, sorted. */
+    /** Returns the sorted values of a status field in all objects of a kind. */
     List<String> statuses(String kind, String field) {
         return objects.list(kind).stream()
                 .map(one -> String.valueOf(one.<Object>get("status", field)))
@@ -77,7 +77,7 @@ final class BgpLab implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
-    /** {@code reason: message} of each Event about an object of this name. */
+    /** Returns one line of {@code reason: message} for each Event on an object with this name. */
     String events(String name) {
         return lab.kubernetes().v1().events().inAnyNamespace().list().getItems().stream()
                 .filter(event -> name.equals(event.getInvolvedObject().getName()))

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What four real routers receive from one node, read from the routers themselves. Each test goes on from where the one before it stopped. */
+/**
+ * Checks the routes that four real routers receive from one node. Each test continues from the state that the previous
+ * one left.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -144,7 +147,8 @@ class BgpRoutesIT {
     void aStoppingSpeakerNotifiesTheRouterAndTheFlagDisablesBgp() {
         assertEquals(0, bgp.speaker(node).stop());
         awaitEverywhere(PREFIX, Set.of());
-        // Here, without BFD: its end may reach the router first, and end the session with the NOTIFICATION unread.
+        // This is tested without BFD, because the BFD shutdown can close the session before the router reads the
+        // NOTIFICATION.
         bgp.awaitText("the speaker is stopping", () -> bird.birdc("show protocols all node_a"));
         bgp.startSpeaker(node, "--bgp=false").awaitReady(BgpLab.TIMEOUT);
         assertBgpIsNotLoaded();

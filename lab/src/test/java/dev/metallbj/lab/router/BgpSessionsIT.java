@@ -26,7 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every kind of session with a real router, and what users are told when one does not come up. Each test has a router of its own. */
+/**
+ * Checks each kind of session with a real router, and the reports about sessions that fail. Each test has its own
+ * router.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("router")
@@ -275,7 +278,8 @@ class BgpSessionsIT {
         Bird bird = new Bird(bgp.lab, frr.host());
         bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
         bgp.objects.peer(frr, ONLY_NODE_A);
-        // With an End-of-RIB behind the route too many, BIRD resets the connection before its NOTIFICATION is out.
+        // Wait for the first route. If an End-of-RIB follows the route that exceeds the limit, BIRD resets the
+        // connection before it has sent its NOTIFICATION.
         bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
         bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
         awaitEvent("the router's prefix limit is lower than the 2 that this node sends");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What clients behind FRR and behind BIRD notice, spread over three nodes by ECMP, when speakers and nodes come and go. */
+/** Measures the ECMP traffic of clients behind FRR and BIRD to three nodes while speakers and nodes stop and start. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -35,7 +35,7 @@ class BgpTrafficIT {
     private static final Set<String> ALL = Set.of("node-a", "node-b", "node-c");
     private static final Set<String> OTHERS = Set.of("node-b", "node-c");
 
-    /** Long, because the machine is shared; {@code make bench} has the short ones. */
+    /** This is long because the machine is shared. {@code make bench} measures short timers. */
     private static final Duration BFD_DETECTION_TIME = Duration.ofSeconds(3);
 
     @AutoClose
@@ -83,7 +83,7 @@ class BgpTrafficIT {
     void noFlowMovesWhileASpeakerIsReplaced() {
         during(() -> {
                     node.endSpeakerPod(bgp.lab.namespace());
-                    Await.pause(Duration.ofSeconds(1)); // as long as a kubelet takes
+                    Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
                     assertEquals(0, bgp.speaker(node).stop());
                     Await.pause(BFD_DETECTION_TIME.plusSeconds(1));
                     Program next = bgp.startSpeaker(node);

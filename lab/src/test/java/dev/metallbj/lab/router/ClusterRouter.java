@@ -7,7 +7,7 @@ import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 
-/** FRR beside a real cluster, and the objects that make its nodes talk to it, with a password and BFD. */
+/** Runs FRR next to a real cluster, and creates the resources that peer the nodes with it, using a password and BFD. */
 public final class ClusterRouter {
     private final Frr frr;
 
@@ -22,7 +22,7 @@ public final class ClusterRouter {
                 ProjectFiles.get("lab/cluster/bgp.yaml").toString());
     }
 
-    /** Waits until so many nodes announce the address, each with BFD up. */
+    /** Waits until this number of nodes announce the IP, each with BFD up. */
     public void awaitNodes(String ip, int count) {
         Await.require(
                 Duration.ofMillis(300),

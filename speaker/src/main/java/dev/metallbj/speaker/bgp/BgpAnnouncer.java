@@ -52,17 +52,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides about the Services that have changed, and hands the routes to the sessions. No router is dialled before everything has been read and decided: half
- * a list would make it move traffic twice. Public methods are for any thread.
+ * Computes the routes of changed Services and passes them to the sessions. It connects to routers only after it has
+ * processed all Services, because an incomplete set of routes would move traffic twice. The public methods are
+ * thread-safe.
  */
 public final class BgpAnnouncer implements ClusterFollower {
     private static final Logger LOG = LoggerFactory.getLogger(BgpAnnouncer.class);
     private static final int REPORT_BATCH_SIZE = 50;
 
-    /** A rolling update waits no longer than this for a speaker's sessions. */
+    /** The longest time that a rolling update waits for a new speaker's sessions. */
     private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Beyond the drain time, for the last messages. */
+    /** The time allowed after the drain for the withdrawals and the NOTIFICATION. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(1_200);
 
     /** The parts of the speaker that BGP shares with layer 2. */
@@ -103,7 +104,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     private volatile boolean leaving;
     private volatile long shutdownDeadline;
 
-    /** Nothing is read before {@link #start}. */
+    /** Creates the announcer, which reads nothing before {@link #start}. */
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
         this.settings = settings;
         cluster = shared.cluster();
@@ -118,7 +119,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         uncarriedFamilies = new UncarriedFamilyReporter(settings.node(), cluster, reports);
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
-        // A speaker that is ready stays so when the first peer is made.
+        // A speaker that is already ready stays ready when the first peer is created.
         starting = shared.health().missing().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -148,13 +149,13 @@ public final class BgpAnnouncer implements ClusterFollower {
         return advertisedPools.map(pools -> pools.contains(pool)).orElse(true);
     }
 
-    /** An interface or address of the node has changed. */
+    /** Notifies the sessions that an interface or address of the node has changed. */
     public void linksChanged() {
         sessions.ifPresent(SessionLoop::linksChanged);
     }
 
     /**
-     * Begins to end all sessions without losing traffic.
+     * Starts to close all sessions without losing traffic.
      *
      * @param isReplaced whether the Pod is being deleted from a node that stays in service
      */
@@ -171,7 +172,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         var _ = keepRoutes.thenAccept(keep -> sessions.ifPresent(loop -> loop.leave(keep, settings.drainTime())));
     }
 
-    /** Waits until the sessions have ended, or should have; returns whether they have. */
+    /** Waits until the sessions are closed or the shutdown deadline passes, and returns whether they are closed. */
     public boolean awaitLeft() throws InterruptedException {
         Optional<SessionLoop> loop = sessions;
         return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(shutdownDeadline - System.nanoTime()));
@@ -180,7 +181,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     private void scheduleReconcile() {
         if (reconcileScheduled.compareAndSet(false, true)) {
             thread.execute(() -> {
-                reconcileScheduled.set(false); // before looking: what comes meanwhile is looked at again
+                reconcileScheduled.set(false); // Clear this first, so that a concurrent change schedules another run.
                 try {
                     reconcile();
                 } catch (IOException | RuntimeException e) {
@@ -247,7 +248,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         }
     }
 
-    /** On whatever node. */
+    /** Returns the pools that any advertisement selects, on any node. */
     private static Set<String> advertisedPools(BgpObjects objects, List<Pool> pools) {
         return objects.advertisements().stream()
                 .flatMap(advertisement -> StoredAdvertisement.read(advertisement, pools).pools().stream())
@@ -289,7 +290,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         if (sessions.isEmpty() && !peers.isEmpty()) {
             sessions = Optional.of(new SessionLoop(metrics, sessionReporter, BgpAnnouncer::haltAfterLoopFailure));
         }
-        // After a reboot the speaker may be there before kube-proxy.
+        // After a reboot, the speaker can start before kube-proxy.
         boolean depreferred =
                 settings.depreferCordoned() && currentRules.node().unschedulable() || !cluster.hasBeenReady();
         sessions.ifPresent(loop ->
@@ -299,13 +300,13 @@ public final class BgpAnnouncer implements ClusterFollower {
         }
     }
 
-    /** Routers must not go on with routes that nobody looks after; the kubelet starts another speaker. */
+    /** Exits, so that routers drop the routes that are no longer maintained. The kubelet restarts the speaker. */
     private static void haltAfterLoopFailure(Throwable e) {
         LOG.atError().setCause(e).log("unexpected failure in the BGP session loop, stopping");
         Runtime.getRuntime().halt(1);
     }
 
-    /** Its IPv4 address, or else what MetalLB makes of its name. */
+    /** Returns the node's IPv4 address or, as MetalLB does, a checksum of its name. */
     private static int defaultRouterId(NodeView node) {
         return node.addresses().stream()
                 .filter(IpAddress::isV4)

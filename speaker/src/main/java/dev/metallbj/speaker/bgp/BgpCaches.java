@@ -25,9 +25,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** BGP's four kinds, and those Secrets that peers name: the others may be large, and are none of our business. One thread. */
+/**
+ * Caches the four BGP resource kinds and the Secrets that peers reference. Other Secrets are not watched, because they
+ * can be large and are not needed. Used only on the {@code bgp-routes} thread.
+ */
 final class BgpCaches {
-    /** After so long a Secret that cannot be read counts as missing, and only its peer waits. */
+    /** After this time, an unreadable Secret counts as missing, so that it blocks only its own peer. */
     static final Duration SECRET_SYNC_TIMEOUT = Duration.ofSeconds(3);
 
     private record SecretWatch(Informers informers, ObjectCache<Secret> cache, long since) {}
@@ -42,7 +45,11 @@ final class BgpCaches {
     private final ObjectCache<BFDProfile> profiles;
     private final Map<String, SecretWatch> secrets = new HashMap<>();
 
-    /** @param onChange runs on the client's thread */
+    /**
+     * Declares the caches.
+     *
+     * @param onChange runs on the client's thread
+     */
     BgpCaches(KubernetesClient client, String namespace, Runnable onChange) {
         this.client = client;
         this.namespace = namespace;
@@ -71,7 +78,7 @@ final class BgpCaches {
                 .map(ObjectRef::of);
     }
 
-    /** Empty while something has yet to be read. */
+    /** Returns the objects, or empty until all caches are synced. */
     Optional<BgpObjects> objects() {
         if (!informers.synced()) {
             return Optional.empty();
@@ -95,7 +102,7 @@ final class BgpCaches {
             }
         });
         secrets.keySet().retainAll(names);
-        // What cannot be a name is a Secret that does not exist.
+        // An invalid name is treated as a Secret that does not exist.
         names.stream()
                 .filter(name -> name.matches("[a-z0-9][a-z0-9.-]*"))
                 .forEach(name -> secrets.computeIfAbsent(name, this::watchSecret));

@@ -3,13 +3,13 @@ package dev.metallbj.speaker.bgp;
 import java.time.Duration;
 
 /**
- * What the flags say about BGP.
+ * The command-line settings for BGP.
  *
- * @param namespace the operator's
+ * @param namespace the operator's namespace
  * @param pod the name of this speaker's Pod, or empty if it is unknown
- * @param depreferCordoned whether routers are asked to use a cordoned node last
- * @param drainTime from making routes unattractive to withdrawing them, when the speaker stops
- * @param localDelay from the first local endpoint of a {@code Local} Service to its route
+ * @param depreferCordoned whether a cordoned node advertises at the lowest preference
+ * @param drainTime the time at shutdown between lowering the preference of the routes and withdrawing them
+ * @param localDelay the time between the first local endpoint of a {@code Local} Service and its route
  */
 public record BgpSettings(
         String node,

@@ -18,7 +18,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells users which Services are announced by BGP: log, Events, metric and ServiceBGPStatus. Routes go first: it is all said at {@link #flush}. */
+/**
+ * Reports the Services that BGP announces in the log, Events, a metric and ServiceBGPStatus objects. Reports are queued
+ * until {@link #flush}, so that they do not delay routes.
+ */
 final class ServiceReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceReporter.class);
 
@@ -49,7 +52,7 @@ final class ServiceReporter {
         }
     }
 
-    /** Says at most so many; returns whether all is said. */
+    /** Reports at most {@code limit} changes, and returns whether the queue is empty. */
     boolean flush(int limit) {
         for (int i = 0; i < limit && !pending.isEmpty(); i++) {
             report(pending.remove());

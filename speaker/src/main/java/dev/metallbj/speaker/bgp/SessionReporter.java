@@ -24,7 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Tells users what happens to sessions: log, Events on the BGPPeer, and BGPSessionState. Is told on the sessions' thread, and works on another. */
+/**
+ * Reports sessions in the log, Events on the BGPPeer, BGPSessionState objects and node problems. It is called on the
+ * session loop and does its work on the {@code bgp-routes} thread.
+ */
 final class SessionReporter implements PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(SessionReporter.class);
 
@@ -56,7 +59,7 @@ final class SessionReporter implements PeerListener {
         this.onChange = onChange;
     }
 
-    /** Whether the first attempt with the peer has ended, well or not. */
+    /** Returns whether the first connection attempt has succeeded or failed. */
     boolean wasAttempted(Peer peer) {
         TrackedSession tracked = sessions.get(peer.name());
         return tracked != null
@@ -96,7 +99,7 @@ final class SessionReporter implements PeerListener {
                     ? before.since()
                     : Instant.now().truncatedTo(ChronoUnit.SECONDS);
             sessions.put(peer.name(), new TrackedSession(status, since));
-            // Attempts that fail for the same reason are no news, and would be written for ever.
+            // Report Active throughout the retries. Otherwise, every attempt would cause more writes.
             SessionState state = status.reason().isEmpty() ? status.state() : SessionState.ACTIVE;
             statuses.session(new BgpStatuses.SessionFacts(
                     peer, state.toString(), status.bfdUp(), status.announced(), since, status.reason()));

@@ -1,6 +1,8 @@
 /**
- * Announcing by BGP: from the cluster's objects to routes and sessions, and what users are told of them. On the thread {@code bgp-routes}, which is there
- * while there is work. Nothing here or below is loaded before there is a BGPPeer. Knows nothing of gossip or the election.
+ * Announces Services with BGP: converts the cluster's objects into routes and sessions, and reports their state.
+ *
+ * <p>The code runs on the on-demand {@code bgp-routes} thread. No class in this package or its subpackages is loaded
+ * before a BGPPeer exists. BGP does not depend on gossip or the election.
  */
 @NullMarked
 package dev.metallbj.speaker.bgp;

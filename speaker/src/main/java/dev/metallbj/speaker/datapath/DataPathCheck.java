@@ -41,18 +41,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the node every minute, since kernel parameters change without a sign, and within some seconds when interfaces, addresses or the
- * configuration have changed. What is found is said once, and once more when it is over.
+ * Checks the node's data path within seconds after its inputs change, and every minute because kernel parameters change
+ * without a notification. It reports each finding when it appears and logs when it is resolved.
  *
- * <p>One slow thread of its own; the snapshots it asks for are read from any thread.
+ * <p>The check runs on its own thread.
  */
 public final class DataPathCheck {
     /**
-     * What is looked at; each is asked at each look and returns at once.
+     * The inputs of the check. Each must be thread-safe and must not block.
      *
      * @param network the node's interfaces and addresses
-     * @param config pools and advertisements in force
-     * @param nodes of the cluster, this one among them
+     * @param config the pools and advertisements in effect
+     * @param nodes all nodes of the cluster, including this one
      * @param group the other speakers, which gossip their subnets
      * @param announced the namespace/name of each Service that this node announces
      * @param serviceIps returns the IPs of a Service
@@ -65,10 +65,9 @@ public final class DataPathCheck {
             Supplier<Set<String>> announced,
             Function<String, List<IpAddress>> serviceIps) {}
 
-    /** Where a warning goes besides the log. */
+    /** Emits a Warning Event on this Node. Must not block. */
     @FunctionalInterface
     public interface NodeWarnings {
-        /** Must not block. */
         void warn(String reason, String message);
     }
 
@@ -82,10 +81,10 @@ public final class DataPathCheck {
     private static final String REASON = "DataPathRisk";
     private static final String OUTSIDE_SUBNET_REASON = "AnnouncedOutsideSubnet";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(60);
-    /** Between two glances at whether something has changed; also how long a burst of changes is let pass. */
+    /** How often the inputs are polled for changes. A burst of changes within this time causes one check. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
-    /** Findings that are remembered so that they are not said to the Node again; a node has a handful. */
+    /** Limits the findings that are remembered to avoid repeated Events. A node normally has only a few. */
     private static final int MAX_REPORTED_FINDINGS = 256;
 
     private static final int STACK_BYTES = 192 * 1024;
@@ -108,10 +107,10 @@ public final class DataPathCheck {
     private long checkedAt;
 
     /**
-     * Declares {@code metallb_speaker_data_path_risk{kind}}; {@link #start} begins.
+     * Registers {@code metallb_speaker_data_path_risk}. The check does not run before {@link #start}.
      *
-     * @param node name of this node
-     * @param listener gets all that is wrong at present, when that has changed
+     * @param node the name of this node
+     * @param listener receives all current findings whenever they change
      */
     public DataPathCheck(
             String node,

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Kernel parameters and routes of the network namespace that this process is in. Any thread; reads small files. */
+/** Reads the kernel parameters and routes of this process's network namespace. Thread-safe. */
 public final class ProcReader {
-    /** Where the kernel shows them. */
+    /** The mount point of procfs. */
     public static final Path PROC = Path.of("/proc");
 
-    /** A node with more routes than this has others that matter more. */
+    /** Limits the memory used on a node with a very large routing table. */
     private static final int MAX_ROUTES = 10_000;
 
     private static final String ALL = "all";
@@ -28,7 +28,10 @@ public final class ProcReader {
         this.proc = proc;
     }
 
-    /** Of an interface; harmless ones when they cannot be read, as when it is gone. */
+    /**
+     * Returns the settings of an interface, or harmless values if they cannot be read, for example because it was
+     * deleted.
+     */
     KernelSettings settings(String interfaceName) {
         return new KernelSettings(
                 effective(interfaceName, "arp_ignore", KernelSettings.HARMLESS.arpIgnore()),

@@ -1,9 +1,10 @@
 /**
- * Looks for what keeps packets from addresses that are announced, and says it: log, metric, Event on the Node.
+ * Detects node settings that keep packets from reaching announced IPs, and reports them in the log, a metric and
+ * Events.
  *
- * <p>Owns: reading kernel parameters and routes below {@code /proc}, and what has been said already. {@link
- * dev.metallbj.speaker.datapath.DataPathCheck} runs one slow thread of its own; nothing waits for it. What is wrong is decided in {@code judgement}.
- * Must not know: captures, gossip. Source: Linux {@code Documentation/networking/ip-sysctl.rst}, proc(5).
+ * <p>This package reads {@code /proc} and tracks what has been reported; {@code judgement} evaluates the data.
+ * {@link dev.metallbj.speaker.datapath.DataPathCheck} runs on its own thread, which no other thread waits for. The
+ * package does not depend on packet capture, and uses gossip only to read the subnets of other nodes.
  */
 @NullMarked
 package dev.metallbj.speaker.datapath;

@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 
 /**
- * One BFD session (RFC 5880 section 6.8). After any call the owner sends what {@link #tick} gives, until it gives nothing.
+ * The state machine of one BFD session (RFC 5880 section 6.8). After each call, the caller must send the packets from
+ * {@link #tick} until it returns empty.
  *
- * <p>It can outlive its process: the old one agrees with the router on a long interval ({@link #slowDown}), and the new one, which has the same
- * discriminator, goes on from the router's next packet.
+ * <p>A session can survive a restart. The old process negotiates a long interval with {@link #slowDown}. The new
+ * process uses the same discriminator and resumes from the router's next packet.
  */
 public final class BfdSession {
     private static final long NEVER = Long.MAX_VALUE;
@@ -20,7 +21,7 @@ public final class BfdSession {
     private static final int ADMINISTRATIVELY_DOWN = 7;
     private static final ControlPacket NO_PACKET = new ControlPacket(State.DOWN, 0, 0, 0, 0, 0, 0, 1);
 
-    /** In microseconds. */
+    /** Packet intervals in microseconds. */
     private record Intervals(long transmit, long receive) {}
 
     private final int discriminator;
@@ -31,7 +32,7 @@ public final class BfdSession {
     private int diagnostic;
     private long slowMicros;
 
-    /** What our packets say; a poll sequence runs while the router has not confirmed it. */
+    /** The intervals in outgoing packets. A poll sequence runs until the router confirms them. */
     private Intervals offered;
 
     private Intervals confirmed;
@@ -44,11 +45,12 @@ public final class BfdSession {
     private int failures;
 
     /**
-     * One that is down.
+     * Creates a session in the Down state.
      *
-     * @param discriminator not 0, and the same for this path in every process
-     * @param mayResume whether it first listens for a session that an earlier process has left up: a single "Down" would end that
-     * @param random from 0 to 1, for jitter
+     * @param discriminator a nonzero value that is the same for this path in every process
+     * @param mayResume whether to listen first for a session that an earlier process left up, which one Down packet
+     *     would end
+     * @param random returns values from 0 to 1, for jitter
      */
     public BfdSession(BfdProfile profile, int discriminator, boolean mayResume, DoubleSupplier random, long now) {
         this.profile = profile;
@@ -63,12 +65,14 @@ public final class BfdSession {
         return state == State.UP;
     }
 
-    /** How often the path was found dead. A router that switches BFD off does not count (RFC 5882 section 3.2). */
+    /**
+     * Returns the number of detected path failures. An AdminDown from the router does not count (RFC 5882 section 3.2).
+     */
     public int failures() {
         return failures;
     }
 
-    /** Whether the router has confirmed the intervals that are wanted. */
+    /** Returns whether the router has confirmed the desired intervals. */
     public boolean hasConfirmedIntervals() {
         return !isUp() || confirmed.equals(wanted());
     }
@@ -77,17 +81,17 @@ public final class BfdSession {
         profile = next;
     }
 
-    /** Asks the router to bear so long a silence. */
+    /** Asks the router to tolerate this much time without packets. */
     public void slowDown(Duration silence) {
         slowMicros = silence.toNanos() / 1000 / profile.detectMultiplier();
     }
 
-    /** Tells the router that the session ends, and the path has not failed. */
+    /** Enters AdminDown, which signals that the session ends although the path has not failed. */
     public void shutDown() {
         enter(State.ADMIN_DOWN, ADMINISTRATIVELY_DOWN);
     }
 
-    /** Section 6.8.6. */
+    /** Processes a received packet (section 6.8.6). */
     public void received(ControlPacket packet, long now) {
         if (packet.yourDiscriminator() != 0 && packet.yourDiscriminator() != discriminator
                 || state == State.ADMIN_DOWN) {
@@ -102,7 +106,7 @@ public final class BfdSession {
             confirmed = offered;
         }
         if (resumes) {
-            // Whatever the router remembers, it is polled for the present intervals.
+            // Force a poll sequence, because the router still has the intervals of the previous process.
             offered = new Intervals(Integer.MAX_VALUE, offered.receive());
             confirmed = offered;
             enter(State.UP, 0);
@@ -124,7 +128,9 @@ public final class BfdSession {
         }
     }
 
-    /** What time alone brings, and the packet to send now. Whatever has arrived must have been {@link #received} before. */
+    /**
+     * Runs the timers and returns the packet to send now, if any. Pass all pending packets to {@link #received} first.
+     */
     public Optional<ControlPacket> tick(long now) {
         if (now >= expiresAt()) {
             remote = NO_PACKET;
@@ -154,12 +160,15 @@ public final class BfdSession {
         return Optional.of(packet(isPolling() ? ControlPacket.POLL : 0));
     }
 
-    /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} = never. */
+    /** Returns the time at which {@link #tick} must run next, or {@link Long#MAX_VALUE} for never. */
     public long nextDue() {
         return Math.min(sendAt(), expiresAt());
     }
 
-    /** Sections 6.8.3 and 6.8.7: slower only when the router has confirmed it. */
+    /**
+     * Returns the time of the next packet. A longer interval applies only after the router confirms it (sections 6.8.3
+     * and 6.8.7).
+     */
     private long sendAt() {
         boolean onDemand = remote.has(ControlPacket.DEMAND) && isUp() && remote.state() == State.UP && !isPolling();
         if (profile.passive() && remote.myDiscriminator() == 0
@@ -170,7 +179,10 @@ public final class BfdSession {
         return sendImmediately ? listenUntil : sentAt + (long) (1000 * micros * jitter);
     }
 
-    /** Sections 6.8.3 and 6.8.4: stricter only when the router has confirmed it. */
+    /**
+     * Returns the detection deadline. A shorter interval applies only after the router confirms it (sections 6.8.3 and
+     * 6.8.4).
+     */
     private long expiresAt() {
         long micros = Math.max(Math.max(offered.receive(), confirmed.receive()), remote.transmitMicros());
         return remote.myDiscriminator() == 0 ? NEVER : receivedAt + 1000 * micros * remote.multiplier();

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A BFD control packet without authentication (RFC 5880 section 4.1). Ours never ask for echo packets.
+ * A BFD control packet without authentication (RFC 5880 section 4.1). Outgoing packets never request echo packets.
  *
- * @param flags {@link #POLL}, {@link #FINAL}, {@link #DEMAND}
+ * @param flags a combination of {@link #POLL}, {@link #FINAL} and {@link #DEMAND}
  * @param myDiscriminator the sender's discriminator
- * @param yourDiscriminator the receiver's; 0 = not known
- * @param transmitMicros how often the sender would like to send, at most
- * @param receiveMicros how often it can receive, at most; 0 = it wants no packets
+ * @param yourDiscriminator the receiver's discriminator, or 0 if it is unknown
+ * @param transmitMicros the sender's desired minimum transmit interval
+ * @param receiveMicros the sender's required minimum receive interval, or 0 if it wants no packets
  */
 public record ControlPacket(
         State state,
@@ -31,7 +31,7 @@ public record ControlPacket(
     private static final int LENGTH = 24;
     private static final List<State> BY_CODE = List.of(State.values());
 
-    /** Of a session, in the order of the codes. */
+    /** The session states, in the order of their codes. */
     public enum State {
         ADMIN_DOWN,
         DOWN,
@@ -39,7 +39,7 @@ public record ControlPacket(
         UP
     }
 
-    /** Empty for what section 6.8.6 discards whatever the session. */
+    /** Parses a packet. Returns empty for a packet that section 6.8.6 discards regardless of the session. */
     public static Optional<ControlPacket> read(ByteBuffer bytes) {
         int available = bytes.remaining();
         if (available < LENGTH) {

@@ -1,6 +1,6 @@
 /**
- * Bidirectional Forwarding Detection in asynchronous mode (RFC 5880). Pure; on the thread {@code bgp-sessions}. Times are nanoseconds of a monotonic
- * clock. Knows nothing of sockets or of BGP.
+ * Implements Bidirectional Forwarding Detection in asynchronous mode (RFC 5880). The package is pure, runs on the
+ * {@code bgp-sessions} thread and does not depend on sockets or BGP. Times are nanoseconds of a monotonic clock.
  */
 @NullMarked
 package dev.metallbj.speaker.bgp.bfd;

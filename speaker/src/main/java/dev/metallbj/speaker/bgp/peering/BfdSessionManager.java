@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** The BFD sessions on their sockets (RFC 5881, RFC 5883): one for each pair of addresses, however many peers use it. */
+/**
+ * Runs the BFD sessions on UDP sockets (RFC 5881 and RFC 5883). Peers with the same pair of addresses share one
+ * session.
+ */
 final class BfdSessionManager {
     private static final int SINGLE_HOP_PORT = 3784;
     private static final int MULTI_HOP_PORT = 4784;
@@ -31,7 +34,7 @@ final class BfdSessionManager {
     private static final int SOURCE_PORTS = 16384;
     private static final int MAX_PORT_ATTEMPTS = 64;
 
-    /** A flood must not keep the loop from its timers. */
+    /** This limit keeps a flood of packets from delaying the loop's timers. */
     private static final int MAX_PACKETS_PER_READ = 256;
 
     private record Port(InetSocketAddress address, String device) {}
@@ -40,7 +43,7 @@ final class BfdSessionManager {
 
     private record Receiver(DatagramChannel channel, SocketOptions options) {}
 
-    /** One session, and who uses it. */
+    /** A reference-counted session with its sending socket. */
     final class SharedSession {
         final BfdSession session;
         private final Key key;
@@ -81,15 +84,15 @@ final class BfdSessionManager {
                                     key.router(), key.port().address().getPort()));
                     sent.increment();
                 } catch (IOException _) {
-                    // As a packet lost on the way: to notice that is what the session is for.
+                    // Treat this as a lost packet, which the session itself detects.
                 }
             }
         }
 
         /**
-         * A peer needs it no more.
+         * Releases one reference, and closes the session with the last one.
          *
-         * @param silently whether the router is to go on waiting for the next process
+         * @param silently whether to omit the AdminDown packet, so that the router waits for the next process
          */
         void release(boolean silently, long now) {
             if (--users > 0) {
@@ -116,7 +119,7 @@ final class BfdSessionManager {
         this.metrics = metrics;
     }
 
-    /** The session for the path, until it is released. */
+    /** Returns the session for the path, creating it if necessary. The caller must release it. */
     SharedSession acquire(RouterPath path, Peer peer, BfdProfile profile, long now) throws IOException {
         // Routers decide in the same way, and both sides must agree because the UDP ports differ.
         boolean multiHop = peer.multiHop() || peer.isInternal() && !path.local().onLink();
@@ -125,7 +128,7 @@ final class BfdSessionManager {
         Key key = new Key(port, path.router());
         try {
             int ttl = multiHop ? profile.minimumTtl() : 255;
-            // One socket, and so one limit, for all routers that send to this port.
+            // All routers that send to this port share one socket, and therefore one TTL limit.
             receiver(port)
                     .options()
                     .minimumTtl(sessionsOn(port)
@@ -195,11 +198,11 @@ final class BfdSessionManager {
                 }
             }
         } catch (IOException _) {
-            // As a packet lost on the way.
+            // Treat this as a lost packet.
         }
     }
 
-    /** From the same port in every process, unless that is taken. */
+    /** Opens a socket with the same source port in every process, unless that port is in use. */
     private static DatagramChannel openSender(Key key, long seed) throws IOException {
         for (int tried = 0; ; tried++) {
             int number = FIRST_SOURCE_PORT + (int) ((seed + tried) % SOURCE_PORTS);

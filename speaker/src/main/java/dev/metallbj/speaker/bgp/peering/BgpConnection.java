@@ -12,9 +12,9 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One TCP connection of a session. Never blocks. */
+/** A non-blocking TCP connection of a session. */
 final class BgpConnection {
-    /** A router that sends a full table must not keep the loop from its timers. */
+    /** This limit keeps a router that sends a full table from delaying the loop's timers. */
     private static final int MAX_READS_PER_EVENT = 8;
 
     private final SocketChannel channel;
@@ -46,7 +46,7 @@ final class BgpConnection {
         }
     }
 
-    /** Sends what the session has, as far as the socket takes it. */
+    /** Writes the session's pending messages until the socket buffer is full. */
     void write(long now) {
         try {
             while (flush()) {
@@ -58,7 +58,7 @@ final class BgpConnection {
             }
             key.interestOps(SelectionKey.OP_READ | (output.hasRemaining() ? SelectionKey.OP_WRITE : 0));
         } catch (IOException _) {
-            read(); // the router may have said why
+            read(); // The router may have sent a NOTIFICATION first.
             session.disconnected(now);
         }
     }
@@ -69,12 +69,12 @@ final class BgpConnection {
                 enqueue(notification.get().message());
                 flush();
             }
-            // With unread bytes the kernel would reset the connection, and the router might miss the last message.
+            // With unread bytes, the kernel would reset the connection, and the router could miss the last message.
             for (int i = 0; i < MAX_READS_PER_EVENT; i++) {
                 channel.read(input.clear());
             }
         } catch (IOException _) {
-            // It has ended already.
+            // The connection is already closed.
         }
     }
 

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The series about sessions, under MetalLB's names. Those of a peer that is gone disappear. On the sessions' thread. */
+/**
+ * Maintains the session metrics, which use MetalLB's names. A removed peer's series are deleted. Used only on the
+ * session loop.
+ */
 public final class PeerMetrics {
     private static final String[] LABELS = {"peer", "vrf"};
 
-    /** The messages in one direction. */
+    /** The message counters for one direction. */
     private record Messages(CounterFamily all, Map<MessageType, CounterFamily> byType) {}
 
     private final Messages sent;
@@ -29,7 +32,7 @@ public final class PeerMetrics {
     private final CounterFamily bfdUps;
     private final CounterFamily bfdDowns;
 
-    /** Declares the families. */
+    /** Registers the metrics. */
     public PeerMetrics(Metrics metrics) {
         up = metrics.gauge("metallb_bgp_session_up", "1 if the BGP session is established, else 0", LABELS);
         announced = metrics.gauge(
@@ -108,7 +111,7 @@ public final class PeerMetrics {
         (isUp ? bfdUps : bfdDowns).series(bfdLabels(peer)).increment();
     }
 
-    /** Whether both have the same series. */
+    /** Returns whether both transports map to the same series. */
     static boolean haveSameLabels(Peer.Transport one, Peer.Transport other) {
         return Arrays.equals(labels(one), labels(other));
     }

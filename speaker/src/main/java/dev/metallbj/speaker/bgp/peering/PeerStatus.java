@@ -6,11 +6,11 @@ import dev.metallbj.speaker.bgp.state.SessionWarning;
 import java.util.List;
 
 /**
- * A session at one moment.
+ * A snapshot of a session.
  *
- * @param reason why it is not established; empty when it is, and before its first attempt has ended
- * @param wanted prefixes that are meant for the peer
- * @param announced those that the session carries
+ * @param reason why the session is not established; empty if it is, or if the first attempt is still running
+ * @param wanted the number of prefixes that the peer should get
+ * @param announced the number of those prefixes that the session carries
  * @param warnings the current problems of the session and its BFD session
  */
 public record PeerStatus(

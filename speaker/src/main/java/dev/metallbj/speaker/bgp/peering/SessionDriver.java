@@ -23,11 +23,14 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
-/** Carries out what the session with one peer wants, and ties it to its BFD session (RFC 5882). */
+/**
+ * Performs the effects of one peer's {@link Session}, and connects it to its BFD session (RFC 5882). Used only on the
+ * session loop.
+ */
 final class SessionDriver {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** For the router to confirm BFD's long interval before a restart. */
+    /** How long to wait before a restart for the router to confirm the long BFD interval. */
     private static final long BFD_SLOWDOWN_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private static final long BFD_RETRY_INTERVAL = Duration.ofSeconds(5).toNanos();
@@ -35,7 +38,7 @@ final class SessionDriver {
     /** How long BFD may stay down on an established session before a warning. It normally needs up to 3 s. */
     private static final long BFD_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
 
-    /** What the peerings of one loop share. */
+    /** The resources that all drivers of one loop share. */
     record Shared(
             Selector selector,
             Executor loop,
@@ -81,9 +84,9 @@ final class SessionDriver {
     }
 
     /**
-     * The speaker stops.
+     * Starts a graceful restart or a drain, because the speaker is stopping.
      *
-     * @param isReplaced whether another one follows on this node
+     * @param isReplaced whether another speaker will run on this node
      */
     void leave(boolean isReplaced, Duration drain, long now) {
         if (isReplaced && session.canRestartGracefully()) {
@@ -94,7 +97,7 @@ final class SessionDriver {
         }
     }
 
-    /** Does all that is due; returns whether the session has ended for good. */
+    /** Runs the due timers and effects, and returns whether the session has ended permanently. */
     boolean process(long now) {
         applyBfdState(now);
         if (restartAt != NEVER
@@ -221,7 +224,7 @@ final class SessionDriver {
         }
     }
 
-    /** On the attempt's own thread. */
+    /** Connects to the router. Runs on the connection attempt's own thread. */
     private void dial(Peer.Transport transport) {
         try {
             RouterPath found = RouterPath.find(transport);
@@ -250,7 +253,7 @@ final class SessionDriver {
         }
     }
 
-    /** Brings news of the calling attempt to the loop. */
+    /** Passes a result of the calling thread's attempt to the loop, unless that attempt has been abandoned. */
     private void postToLoop(LongConsumer result, Runnable ifAbandoned) {
         Optional<Thread> caller = Optional.of(Thread.currentThread());
         shared.loop().execute(() -> {
@@ -278,7 +281,10 @@ final class SessionDriver {
         }
     }
 
-    /** Has BFD follow the present path and profile. BGP never waits for it, so that a router without BFD gets routes too. */
+    /**
+     * Updates the BFD session for the current path and profile. BGP does not wait for BFD, so a router without BFD also
+     * gets routes.
+     */
     private void updateBfdSession(long now) {
         Peer peer = session.peer();
         Optional<BfdSessionManager.SharedSession> before = bfd;

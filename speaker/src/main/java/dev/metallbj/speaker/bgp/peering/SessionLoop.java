@@ -18,14 +18,17 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** Runs the sessions of this node, from the first {@link #apply} until none is left. Methods are for any thread and return at once. */
+/**
+ * Runs this node's sessions from the first {@link #apply} until none is left. The methods are thread-safe, and only
+ * {@link #awaitEnd} blocks.
+ */
 public final class SessionLoop {
     /**
-     * What the sessions are to be from now on.
+     * The desired state of the sessions.
      *
-     * @param changes routes that may differ from before; all of them if there is a new peer
-     * @param depreferred whether routers should use other nodes first
-     * @param nodeIdentifier as {@link Session} takes it
+     * @param changes the routes that may have changed, or all routes if there is a new peer
+     * @param depreferred whether routers should prefer other nodes
+     * @param nodeIdentifier the default BGP identifier; see {@link Session}
      */
     public record Plan(List<Peer> peers, Map<Cidr, Route> changes, boolean depreferred, int nodeIdentifier) {}
 
@@ -36,7 +39,11 @@ public final class SessionLoop {
     private final Map<String, SessionDriver> drivers = new HashMap<>();
     private boolean ending;
 
-    /** @param onFailure is told when the loop has ended by a fault of its own */
+    /**
+     * Starts the loop's thread.
+     *
+     * @param onFailure called if an unexpected exception ends the loop
+     */
     public SessionLoop(PeerMetrics metrics, PeerListener listener, Consumer<Throwable> onFailure) throws IOException {
         selector = Selector.open();
         shared = new SessionDriver.Shared(
@@ -53,7 +60,7 @@ public final class SessionLoop {
                 .start(this::run);
     }
 
-    /** A plan without peers ends the loop. */
+    /** Applies a plan. A plan without peers ends the loop. */
     public void apply(Plan plan) {
         execute(() -> {
             if (!ending) {
@@ -68,10 +75,10 @@ public final class SessionLoop {
     }
 
     /**
-     * Ends all sessions without losing traffic, and then the loop.
+     * Closes all sessions without losing traffic, and then ends the loop.
      *
-     * @param isReplaced whether another speaker follows on this node
-     * @param drain for routers to move traffic to other nodes
+     * @param isReplaced whether another speaker will run on this node
+     * @param drain the time that routers get to move traffic to other nodes
      */
     public void leave(boolean isReplaced, Duration drain) {
         execute(() -> {
@@ -80,7 +87,7 @@ public final class SessionLoop {
         });
     }
 
-    /** Waits until the loop has ended; returns whether it has. */
+    /** Waits for the loop to end, and returns whether it has. */
     public boolean awaitEnd(Duration limit) throws InterruptedException {
         return thread.join(limit);
     }
@@ -92,7 +99,7 @@ public final class SessionLoop {
 
     private void applyPlan(Plan plan, long now) {
         ending = plan.peers().isEmpty();
-        // Those that go are ended first: a new name may stand for the same router.
+        // Close removed peers first, because a new peer may be the same router under another name.
         Map<String, SessionDriver> removed = new HashMap<>(drivers);
         plan.peers().forEach(peer -> removed.remove(peer.name()));
         removed.forEach((name, driver) -> {
@@ -119,7 +126,8 @@ public final class SessionLoop {
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     task.run();
                 }
-                // Timers are judged by a time before which all was read: our own pause is no router's silence.
+                // Read the clock before the sockets, so that a pause of this process is not mistaken for a router
+                // timeout.
                 long now = System.nanoTime();
                 selector.selectNow(key -> ((Runnable) key.attachment()).run());
                 shared.bfd().tick(now);
@@ -136,7 +144,7 @@ public final class SessionLoop {
             due = Math.min(due, driver.nextDue());
         }
         long now = System.nanoTime();
-        // selectNow may have taken the wake-up of a task.
+        // Check the queue, because selectNow may have consumed a task's wakeup.
         if (due > now && tasks.isEmpty()) {
             selector.select(_ -> {}, due == Long.MAX_VALUE ? 0 : Math.ceilDiv(due - now, 1_000_000));
         }
@@ -146,7 +154,7 @@ public final class SessionLoop {
         try {
             channel.close();
         } catch (IOException _) {
-            // Linux releases the descriptor all the same.
+            // Linux releases the descriptor anyway.
         }
     }
 }

@@ -1,6 +1,7 @@
 /**
- * The loop that runs all BGP and BFD sessions on their sockets: the thread {@code bgp-sessions}, which is there while there is a peer. It waits for
- * nothing but its selector (no API server, no log, no full socket), so that keepalives leave on time. Knows nothing of Services.
+ * Runs all BGP and BFD sessions on their sockets. The {@code bgp-sessions} thread exists while there is a peer. It
+ * blocks only in its selector, never on the API server, the log or a full socket, so that keepalives are sent on time.
+ * The {@code bgp-addresses} thread reads interface addresses for it. This package does not depend on Services.
  */
 @NullMarked
 package dev.metallbj.speaker.bgp.peering;

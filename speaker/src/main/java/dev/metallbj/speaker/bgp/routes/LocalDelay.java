@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Holds the route of a {@code Local} Service back until kube-proxy has had time to learn of its first endpoint here. Times are monotonic nanoseconds. */
+/**
+ * Delays the route of a {@code Local} Service, so that kube-proxy has time to process its first local endpoint. Times
+ * are monotonic nanoseconds.
+ */
 public final class LocalDelay {
     private final long delay;
 
@@ -15,9 +18,9 @@ public final class LocalDelay {
     }
 
     /**
-     * Whether the Service has to wait; asked at each decision about it.
+     * Returns whether the Service's route must wait. Call this for every decision about the Service.
      *
-     * @param isNewLocalRoute whether it is {@code Local}, to be announced, and not announced yet
+     * @param isNewLocalRoute whether the Service is {@code Local} and should be announced, but is not announced yet
      */
     public boolean shouldDelay(String service, boolean isNewLocalRoute, long now) {
         if (isNewLocalRoute && now < waiting.computeIfAbsent(service, _ -> now + delay)) {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What advertisements say about a route.
+ * The attributes that advertisements set on a route.
  *
- * @param localPref sent to iBGP peers only
- * @param communities in their order, each once
+ * @param localPref the local preference, which is sent only to iBGP peers
+ * @param communities sorted and without duplicates
  */
 public record PathAttributes(long localPref, List<CommunityValue> communities) {
-    /** What routers assume themselves, so that a lower value means "worse". */
+    /** The value that routers use by default, so that a lower value makes a route less preferred. */
     public static final long DEFAULT_LOCAL_PREF = 100;
 
     public PathAttributes {
@@ -25,7 +25,7 @@ public record PathAttributes(long localPref, List<CommunityValue> communities) {
                 advertisement.communities());
     }
 
-    /** The same route as a last resort (RFC 8326 section 4). */
+    /** Returns these attributes with the lowest preference (RFC 8326 section 4). */
     public PathAttributes depreferred() {
         return new PathAttributes(0, with(List.of(CommunityValue.GRACEFUL_SHUTDOWN)));
     }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What each peer is told about one prefix.
+ * The attributes of one prefix for each peer.
  *
- * @param byPeer by the name of the BGPPeer; one that is missing does not get the prefix
- * @param conflicting the advertisements behind it, if they give one peer different local preferences; else none
+ * @param byPeer the attributes by BGPPeer name; other peers do not get the prefix
+ * @param conflicting the prefix's advertisements if they set different local preferences for one peer, otherwise empty
  */
 public record Route(Map<String, PathAttributes> byPeer, List<String> conflicting) {
     public Route {

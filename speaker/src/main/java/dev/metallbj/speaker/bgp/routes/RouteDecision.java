@@ -4,13 +4,13 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Advertisement;
 import java.util.List;
 
-/** Whether this node announces a Service by BGP. */
+/** The decision whether this node announces a Service with BGP. */
 public sealed interface RouteDecision {
     /**
-     * It does.
+     * The node announces the Service.
      *
-     * @param advertisements at least one
-     * @param peers that get a route to one of its addresses, in the order of their names; may be none
+     * @param advertisements the matching advertisements, at least one
+     * @param peers the sorted names of the peers that get a route to one of its IPs; may be empty
      * @param draining whether the Service is {@code Local} and all of its endpoints on this node are terminating
      */
     record Announce(
@@ -18,9 +18,9 @@ public sealed interface RouteDecision {
             implements RouteDecision {}
 
     /**
-     * It does not.
+     * The node does not announce the Service.
      *
-     * @param reason MetalLB's word for it, for the log
+     * @param reason the reason for the log, using MetalLB's names
      */
     record Withhold(String reason) implements RouteDecision {}
 }

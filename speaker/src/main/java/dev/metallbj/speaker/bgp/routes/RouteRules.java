@@ -17,16 +17,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides whether this node announces a Service. There is no election: every node that can serve an address announces it.
+ * Decides whether this node announces a Service. There is no election: every node that can serve an IP announces it.
  *
- * @param pools the configuration that has them
- * @param node this one
+ * @param pools the configuration that contains the pools
+ * @param node this node
  */
 public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean ignoreExcludeLabel) {
     /**
-     * The first reason against it, or what to announce.
+     * Returns what to announce, or the first reason not to.
      *
-     * @param before what is announced of it now: that outlives its pool, because the controller leaves the Service its addresses while a pool is replaced
+     * @param before the Service's current announcement. It survives the deletion of its pool, because the Service keeps
+     *     its IPs while a pool is replaced.
      */
     public RouteDecision decide(ServiceView service, Optional<Announce> before) {
         Optional<String> pool = Placement.of(pools, service.ips()).map(Placement::pool);

@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The routes that follow from the announced Services. Several may be behind one prefix, by a shared address or an aggregate: it stays until the last is
- * gone. A change of one Service costs the same however many there are.
+ * Derives the routes from the announced Services. With a shared IP or an aggregate, several Services use one prefix,
+ * which stays until the last of them is gone. The cost of changing one Service does not depend on the number of
+ * Services.
  */
 public final class RouteTable {
     private record Use(String advertisement, boolean draining) {}
@@ -26,23 +27,26 @@ public final class RouteTable {
 
     private final Map<String, Announce> services = new HashMap<>();
 
-    /** How many addresses each advertisement, by name, has put behind a prefix. The inner maps are immutable, which makes them small. */
+    /** Counts the IPs behind each prefix for each use. The inner maps are immutable, because those are smaller. */
     private final Map<Cidr, Map<Use, Integer>> uses = new HashMap<>();
 
-    /** Thousands of prefixes share a few routes. */
+    /** Caches routes, because thousands of prefixes share a few of them. */
     private final Map<Origin, Route> routes = new HashMap<>();
 
     private Set<Cidr> changed = new HashSet<>();
     private BgpConfig config = BgpConfig.EMPTY;
 
-    /** Every prefix counts as changed. All Services have to be {@link #put} anew before the changes are taken. */
+    /**
+     * Sets the configuration and marks every prefix as changed. Call {@link #put} for all Services before
+     * {@link #takeChanges}.
+     */
     public void configure(BgpConfig next) {
         config = next;
         routes.clear();
         changed.addAll(uses.keySet());
     }
 
-    /** namespace/name of each announced Service; a view. */
+    /** Returns a view of the namespace/name of each announced Service. */
     public Set<String> services() {
         return Collections.unmodifiableSet(services.keySet());
     }
@@ -65,7 +69,7 @@ public final class RouteTable {
         }
     }
 
-    /** The prefixes that may have changed since the last call; one that is gone has a route for no peer. */
+    /** Returns the prefixes that may have changed since the last call. A removed prefix has a route without peers. */
     public Map<Cidr, Route> takeChanges() {
         Map<Cidr, Route> changes = HashMap.newHashMap(changed.size());
         changed.forEach(prefix -> changes.put(prefix, route(prefix)));
@@ -73,7 +77,7 @@ public final class RouteTable {
         return changes;
     }
 
-    /** The names of advertisements that disagree about the local preference of one of these routes. */
+    /** Returns the names of the advertisements that set different local preferences for one of the Service's routes. */
     public Set<String> conflicting(Announce announce) {
         Set<String> names = new TreeSet<>();
         forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).conflicting()));

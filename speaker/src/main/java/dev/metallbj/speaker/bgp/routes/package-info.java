@@ -1,4 +1,7 @@
-/** Which prefixes this node announces to which peer, and with which attributes. Pure; on the thread {@code bgp-routes}. Knows nothing of sessions. */
+/**
+ * Decides which prefixes this node announces to each peer, and with which attributes. The package is pure, runs on the
+ * {@code bgp-routes} thread and does not depend on sessions.
+ */
 @NullMarked
 package dev.metallbj.speaker.bgp.routes;
 

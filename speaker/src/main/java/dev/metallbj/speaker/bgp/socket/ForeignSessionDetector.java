@@ -10,14 +10,17 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** BGP connections of other programs on this node. A router takes one session from an address: a second one would end that of the network plugin. Blocks. */
+/**
+ * Detects BGP connections of other processes on this node. A router accepts one session from each address, so a second
+ * one would disrupt the session of a network plugin. The methods block.
+ */
 public final class ForeignSessionDetector {
     private static final int BGP_PORT = 179;
     private static final String ESTABLISHED = "01";
 
     private ForeignSessionDetector() {}
 
-    /** Whether there is one between the two ends of the path, whichever side has opened it. */
+    /** Returns whether another process has a connection between the ends of the path, in either direction. */
     public static boolean exist(RouterPath path, int port) throws IOException {
         String ours = ":%04X ".formatted(BGP_PORT);
         String theirs = ":%04X ".formatted(port);
@@ -30,13 +33,13 @@ public final class ForeignSessionDetector {
                     }
                 }
             } catch (NoSuchFileException _) {
-                // A kernel without IPv6.
+                // The kernel has no IPv6 support.
             }
         }
         return false;
     }
 
-    /** The columns are those of proc_net(5). */
+    /** Checks one line of the socket table, whose columns are described in proc_net(5). */
     private static boolean isForeign(String[] columns, RouterPath path) throws IOException {
         return columns[3].equals(ESTABLISHED)
                 && address(columns[1]).equals(path.local().address())
@@ -59,7 +62,7 @@ public final class ForeignSessionDetector {
                     return true;
                 }
             } catch (NoSuchFileException _) {
-                // Closed meanwhile.
+                // The descriptor was closed in the meantime.
             }
         }
         return false;

@@ -14,9 +14,12 @@ import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/** Finds the router of an unnumbered link by its router advertisements (RFC 4861 section 6), and lets it find this node the same way. Blocks. */
+/**
+ * Discovers the router on an unnumbered link from its router advertisements (RFC 4861 section 6), and sends one so that
+ * the router discovers this node. The methods block.
+ */
 final class RouterDiscovery {
-    /** FRR advertises every 10 s. */
+    /** FRR sends a router advertisement every 10 s. */
     private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(12);
 
     private static final int SOCK_RAW = 3;
@@ -31,7 +34,7 @@ final class RouterDiscovery {
 
     private RouterDiscovery() {}
 
-    /** The router's link-local address, with the interface as its scope. */
+    /** Returns the router's link-local address, scoped to the interface. */
     static InetAddress find(String link) throws IOException {
         NetworkInterface found = NetworkInterface.getByName(link);
         if (found == null) {
@@ -47,7 +50,7 @@ final class RouterDiscovery {
             options.set("hop limit", IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 255);
             options.set("multicast loop", IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0);
             options.set("time-out", SOL_SOCKET, SO_RCVTIMEO, struct(16).putLong(0, 1));
-            // All its fields are zero, the router lifetime too: nobody takes this node for a default router.
+            // All fields are zero, including the router lifetime, so no host uses this node as a default router.
             send(fd, ADVERTISEMENT, ADVERTISEMENT_BYTES, "ff02::1");
             send(fd, SOLICITATION, 8, "ff02::2");
             return await(fd, found);

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way from this node to a router, as the kernel would take it now.
+ * The path that the kernel uses from this node to a router.
  *
- * @param device the interface or VRF that sockets are bound to; empty = none
+ * @param device the interface or VRF to bind sockets to, or empty for none
  */
 public record RouterPath(InetAddress source, InetAddress router, String device, LocalEndpoint local) {
     /**
-     * Blocks, on an unnumbered link for seconds.
+     * Determines the current path. This blocks, for several seconds on an unnumbered link.
      *
-     * @throws IOException with what to change
+     * @throws IOException if there is no path; the message suggests a fix
      */
     public static RouterPath find(Peer.Transport transport) throws IOException {
         InetAddress router = transport.address().isPresent()
@@ -72,7 +72,7 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
         return Optional.of(new LocalEndpoint(ip(source), others, onLink));
     }
 
-    /** Connecting a datagram socket asks the routing table, and sends nothing. */
+    /** Finds the source address by connecting a datagram socket, which consults the routing table but sends nothing. */
     private static InetAddress source(Peer.Transport transport, InetAddress router, String device) throws IOException {
         try (DatagramChannel probe = DatagramChannel.open(SocketOptions.family(router))) {
             SocketOptions.prepare(probe, router, device);

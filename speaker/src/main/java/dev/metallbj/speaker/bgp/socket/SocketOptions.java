@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** setsockopt(2) on one open socket. Any thread. */
+/** Calls setsockopt(2) on an open socket. Thread-safe. */
 public final class SocketOptions {
     static final int SOL_SOCKET = 1;
     static final int IPPROTO_IPV6 = 41;
@@ -42,7 +42,7 @@ public final class SocketOptions {
     /** DSCP CS6 (RFC 4594 section 3.2). */
     private static final int NETWORK_CONTROL = 0xc0;
 
-    /** A size of the send buffer that no other socket has. */
+    /** A send buffer size that no other socket uses, which identifies a socket in {@link #descriptor}. */
     private static final int MARKER_BUFFER_SIZE = 54_321;
 
     private static final int SEND_BUFFER = 65_536;
@@ -60,10 +60,10 @@ public final class SocketOptions {
     }
 
     /**
-     * Makes a channel that is not yet bound one for talking to routers: TTL 255 (RFC 5082), priority, and the device.
+     * Configures an unbound channel for traffic to routers: TTL 255 (RFC 5082), the traffic class and the device.
      *
-     * @param router gives the family
-     * @param device an interface or a VRF; empty = none
+     * @param router determines the address family
+     * @param device an interface or a VRF, or empty for none
      */
     public static SocketOptions prepare(NetworkChannel channel, InetAddress router, String device) throws IOException {
         SocketOptions options = new SocketOptions(descriptor(channel), router instanceof Inet4Address);
@@ -76,7 +76,10 @@ public final class SocketOptions {
         return options;
     }
 
-    /** Java does not tell it. Not found by its port: in a VRF the device has to be set before the socket is bound. */
+    /**
+     * Finds the channel's file descriptor, which Java does not expose. The port cannot identify it, because in a VRF
+     * the device must be set before the socket is bound.
+     */
     private static synchronized int descriptor(NetworkChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.SO_SNDBUF, MARKER_BUFFER_SIZE);
         try {
@@ -101,13 +104,13 @@ public final class SocketOptions {
         }
     }
 
-    /** The kernel drops what comes with less; Java cannot see the TTL of a packet. */
+    /** Attaches a filter that drops packets with a lower TTL, because Java cannot read the TTL of a packet. */
     public void minimumTtl(int ttl) throws IOException {
         try (Memory program = new Memory(4 * 8)) {
             ByteBuffer code = program.getByteBuffer(0, program.size());
-            instruction(code, 0x30, 0, SKF_NET_OFF + (v4 ? 8 : 7)); // ldb
-            instruction(code, 0x35, 1, ttl); // jge
-            instruction(code, 0x06, 0, 0xffff); // ret
+            instruction(code, 0x30, 0, SKF_NET_OFF + (v4 ? 8 : 7)); // Load the TTL.
+            instruction(code, 0x35, 1, ttl); // Compare it with the minimum.
+            instruction(code, 0x06, 0, 0xffff); // Accept, or else drop.
             instruction(code, 0x06, 0, 0);
             set(
                     "TTL filter",
@@ -121,7 +124,7 @@ public final class SocketOptions {
         code.putShort((short) operation).put((byte) 0).put((byte) skipIfFalse).putInt(operand);
     }
 
-    /** TCP MD5 (RFC 2385): a {@code struct tcp_md5sig}. */
+    /** Sets the TCP MD5 password (RFC 2385), using a {@code struct tcp_md5sig}. */
     void password(InetAddress router, String password) throws IOException {
         byte[] key = password.getBytes(UTF_8);
         set(

@@ -9,9 +9,9 @@ import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 
-/** Opens the TCP connection to a router, and finds out why that fails. Blocks; an interrupt ends it. */
+/** Opens the TCP connection to a router, and diagnoses failures. The methods block and can be interrupted. */
 public final class TcpConnector {
-    /** Three SYNs. */
+    /** This allows for three SYNs. */
     private static final int CONNECT_TIMEOUT_MILLIS = 3_500;
 
     private static final int PROBE_TIMEOUT_MILLIS = 1_500;
@@ -19,9 +19,9 @@ public final class TcpConnector {
     private TcpConnector() {}
 
     /**
-     * A connected channel that does not block.
+     * Returns a connected, non-blocking channel.
      *
-     * @throws IOException with what to change
+     * @throws IOException if the connection fails; the message suggests a fix
      */
     public static SocketChannel connect(RouterPath path, Peer.Transport transport) throws IOException {
         try {
@@ -33,7 +33,10 @@ public final class TcpConnector {
         }
     }
 
-    /** With a password every unsigned answer is dropped, a refusal too. One attempt without it tells the cases apart. */
+    /**
+     * Diagnoses a timeout. With a password, the kernel drops every unsigned response, including a reset. One attempt
+     * without the password distinguishes the causes.
+     */
     private static String explainTimeout(RouterPath path, Peer.Transport transport) throws IOException {
         String otherwise =
                 "; otherwise check peerAddress, firewalls, and the TTL (multihop, ttl-security) on the router";

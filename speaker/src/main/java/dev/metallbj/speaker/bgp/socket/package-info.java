@@ -1,6 +1,6 @@
 /**
- * The sockets of BGP and BFD, with the options that Java does not offer, and finding the way to a router. Linux only. What blocks runs on a thread
- * {@code bgp-dial}, which ends with its attempt.
+ * Finds the path to a router and opens BGP and BFD sockets with options that Java does not offer. Linux only. Each
+ * connection attempt runs on its own {@code bgp-dial} thread, because it blocks.
  */
 @NullMarked
 package dev.metallbj.speaker.bgp.socket;

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The routes meant for one peer, and which of them it has yet to hear of (RFC 4271 section 3.2). Messages are made when the connection takes them, so that
- * a slow router gets the newest state and no backlog grows.
+ * Holds the routes for one peer and tracks which of them still have to be sent (RFC 4271 section 3.2). Messages are
+ * encoded only when the connection can take them, so a slow router gets the latest state and no backlog builds up.
  */
 final class AdjRibOut {
     private final Map<IpFamily, Map<Cidr, PathAttributes>> routes = new EnumMap<>(IpFamily.class);
@@ -60,7 +60,7 @@ final class AdjRibOut {
         }
     }
 
-    /** The session is established: everything is sent, and then End-of-RIB. */
+    /** Queues all routes and then End-of-RIB for a newly established session. */
     void begin(NegotiatedParameters parameters) {
         negotiated = Optional.of(parameters);
         refreshAll();
@@ -173,7 +173,7 @@ final class AdjRibOut {
                 withdrawn.addAll(prefixes);
             }
         });
-        // Last, so that an address is never without a route while its aggregate changes.
+        // Withdraw last, so that an IP always has a route while its aggregate changes.
         unsent.addAll(writer.withdraw(withdrawn));
     }
 }

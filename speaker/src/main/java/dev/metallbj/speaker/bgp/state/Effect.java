@@ -4,32 +4,32 @@ import dev.metallbj.speaker.bgp.wire.MessageType;
 import dev.metallbj.speaker.bgp.wire.Notification;
 import java.util.Optional;
 
-/** What a session wants done, or told. */
+/** An action or notification that a session requests from its caller. */
 public sealed interface Effect {
-    /** Open a connection, and tell the session what came of it. */
+    /** Opens a connection and reports the result to the session. */
     record Dial() implements Effect {}
 
-    /** End the connection or the attempt, after this last message. */
+    /** Closes the connection or cancels the attempt, after sending the NOTIFICATION if there is one. */
     record Close(Optional<Notification> notification) implements Effect {}
 
-    /** A message came. */
+    /** Counts a received message. */
     record Received(MessageType type) implements Effect {}
 
-    /** For the user; never the same twice in a row. */
+    /** Reports a change to the user. The same report never occurs twice in a row. */
     record Report(Kind kind, String text) implements Effect {}
 
-    /** What a report is about. */
+    /** The kind of change in a report. */
     enum Kind {
         UP,
-        /** The session was up, and is lost. */
+        /** An established session was lost. */
         DOWN,
-        /** The session was up, and was ended here on purpose. */
+        /** The speaker closed an established session on purpose. */
         ENDED,
-        /** The session does not come up. */
+        /** The session cannot be established. */
         REFUSED,
-        /** Another program on this node has a session with the router. */
+        /** Another process on this node has a session with the router. */
         EXISTS,
-        /** The router has sent a NOTIFICATION. */
+        /** The router sent a NOTIFICATION. */
         NOTIFICATION
     }
 }

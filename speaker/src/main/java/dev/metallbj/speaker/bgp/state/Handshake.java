@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What this side offers on one connection, and what follows from the router's answer (RFC 4271 section 6.2). */
+/** Builds the OPEN for one connection and validates the router's OPEN (RFC 4271 section 6.2). */
 record Handshake(Peer peer, LocalEndpoint local, Open ours) {
     /**
-     * Makes our OPEN.
+     * Builds the local OPEN.
      *
-     * @param nodeIdentifier for a connection without any IPv4 address
+     * @param nodeIdentifier the BGP identifier to use if the interface has no IPv4 address
      */
     static Handshake of(Peer peer, LocalEndpoint local, int nodeIdentifier, List<Capability> capabilities) {
         int identifier = peer.routerId()
@@ -123,7 +123,7 @@ record Handshake(Peer peer, LocalEndpoint local, Open ours) {
                         : "; the speaker tries both with and without the other family");
     }
 
-    /** What a NOTIFICATION of the router means, and what to change. */
+    /** Explains a NOTIFICATION from the router and suggests a fix. */
     String explain(Notification notification, int routes) {
         String meaning = switch (notification.error()) {
             case BAD_ASN ->

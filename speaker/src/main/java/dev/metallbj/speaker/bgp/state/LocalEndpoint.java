@@ -8,24 +8,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * This node's end of the way to a router.
+ * This node's end of the path to a router.
  *
- * @param address that the connection comes from
- * @param others the addresses of the interface that has it
- * @param onLink whether no other router is between
+ * @param address the source address of the connection
+ * @param others all addresses of the interface that has the source address
+ * @param onLink whether the router is directly connected
  */
 public record LocalEndpoint(IpAddress address, List<IpAddress> others, boolean onLink) {
     public LocalEndpoint {
         others = List.copyOf(others);
     }
 
-    /** The connection's own IPv4 address, or else one of its interface. */
+    /** Returns the source address if it is IPv4, otherwise an IPv4 address of its interface. */
     Optional<IpAddress> v4() {
         return first(IpAddress::isV4);
     }
 
     /**
-     * Where the router is to send traffic of a family (RFC 4271 section 5.1.3, RFC 2545 section 3); none if this end has no address for it.
+     * Returns the next hop for a family (RFC 4271 section 5.1.3, RFC 2545 section 3), or an empty list if there is no
+     * suitable address.
      *
      * @param extended whether IPv4 routes may have an IPv6 next hop
      */
@@ -34,7 +35,7 @@ public record LocalEndpoint(IpAddress address, List<IpAddress> others, boolean o
             return v4().stream().toList();
         }
         Optional<IpAddress> linkLocal = first(ip -> onLink && isLinkLocal(ip));
-        // On an unnumbered link routers expect the link-local address in both places.
+        // On an unnumbered link, routers expect the link-local address in both positions.
         Optional<IpAddress> global = first(ip -> !ip.isV4() && !isLinkLocal(ip)).or(() -> linkLocal);
         return Stream.concat(global.stream(), linkLocal.stream()).toList();
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What follows from both OPENs.
+ * The session parameters that result from both OPEN messages.
  *
- * @param hold zero = no keepalives and no time-out
- * @param families that both sides offer
- * @param writers for those of them that this node has a next hop for
+ * @param hold the hold time; zero disables keepalives and the timeout
+ * @param families the families that both sides offer
+ * @param writers a writer for each of those families for which this node has a next hop
  */
 record NegotiatedParameters(
         Duration hold, List<IpFamily> families, Map<IpFamily, UpdateWriter> writers, boolean gracefulRestart) {

@@ -23,27 +23,31 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 
 /**
- * The session with one peer, over all its connections. After any call the owner takes {@link #nextEffect} until there is none, and {@link #nextMessage}
- * whenever the connection has room. Nothing that a router sends makes it throw.
+ * The state machine for one peer, across all of its connections. After each call, the caller must drain
+ * {@link #nextEffect}, and call {@link #nextMessage} whenever the connection can take data. No input from a router
+ * causes an exception.
  */
 public final class Session {
-    /** How long a router keeps our routes during a graceful restart. Within 100m of CPU a speaker with 10,000 Services needs most of it. */
+    /**
+     * How long a router keeps the routes during a graceful restart. With a 100m CPU limit, a speaker with 10,000
+     * Services needs most of this time.
+     */
     public static final Duration RESTART_TIME = Duration.ofSeconds(90);
 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A session that has lasted so long was sound, and the next attempt comes soon. */
+    /** After a session has lasted this long, its failure resets the retry backoff. */
     private static final long STABLE_SESSION_NANOS = 60 * SECOND;
 
-    /** RFC 9687 section 6. */
+    /** The default send hold time of RFC 9687 section 6. */
     private static final long SEND_HOLD_TIMEOUT = 480 * SECOND;
 
-    /** From the last withdrawal to the NOTIFICATION. */
+    /** The delay between the last withdrawal and the NOTIFICATION. */
     private static final long WITHDRAWAL_DELAY = SECOND / 5;
 
-    /** More than a router sends that only reflects the other nodes' routes. */
+    /** A router that only reflects the other nodes' routes sends fewer UPDATEs than this. */
     private static final int UPDATE_WARNING_THRESHOLD = 100_000;
 
     private final int nodeIdentifier;
@@ -76,10 +80,10 @@ public final class Session {
     private long leaveAt = NEVER;
 
     /**
-     * One that dials at its first {@link #tick}.
+     * Creates a session that connects at its first {@link #tick}.
      *
-     * @param nodeIdentifier the BGP identifier where neither the peer nor the interface gives one
-     * @param random from 0 to 1, for jitter
+     * @param nodeIdentifier the BGP identifier to use if neither the peer nor the interface provides one
+     * @param random returns values from 0 to 1, for jitter
      */
     public Session(Peer peer, int nodeIdentifier, DoubleSupplier random, long now) {
         this.peer = peer;
@@ -97,7 +101,10 @@ public final class Session {
         return state;
     }
 
-    /** Why it is not established, and what to change; empty when it is, and before the first attempt has ended. */
+    /**
+     * Returns why the session is not established, with a suggested fix. The result is empty if it is established, or if
+     * the first attempt is still running.
+     */
     public String reason() {
         return reason;
     }
@@ -124,17 +131,17 @@ public final class Session {
         return warnings;
     }
 
-    /** How many prefixes are meant for the peer. */
+    /** Returns the number of prefixes that the peer should get. */
     public int wantedRoutes() {
         return rib.wanted();
     }
 
-    /** How many of them the session carries now. */
+    /** Returns the number of prefixes that the session currently carries. */
     public int announcedRoutes() {
         return rib.announced();
     }
 
-    /** Whether the router keeps our routes when the connection ends without a word. */
+    /** Returns whether the router keeps the routes if the connection closes without a NOTIFICATION. */
     public boolean canRestartGracefully() {
         return state == SessionState.ESTABLISHED && negotiated.gracefulRestart();
     }
@@ -143,28 +150,28 @@ public final class Session {
         return Optional.ofNullable(effects.poll());
     }
 
-    /** What to send next; keepalives overtake routes. */
+    /** Returns the next message to send. Keepalives have priority over routes. */
     public Optional<Message> nextMessage(long now) {
         sentAt = now;
         return controlMessages.isEmpty() ? rib.next() : Optional.of(controlMessages.remove());
     }
 
-    /** When {@link #tick} has something to do; {@link Long#MAX_VALUE} = never. */
+    /** Returns the time at which {@link #tick} must run next, or {@link Long#MAX_VALUE} for never. */
     public long nextDue() {
         return Math.min(Math.min(dialAt, leaveAt), Math.min(holdUntil, keepaliveAt));
     }
 
-    /** Announces the prefix, or without attributes withdraws it. */
+    /** Announces the prefix, or withdraws it if there are no attributes. */
     public void route(Cidr prefix, Optional<PathAttributes> attributes) {
         rib.put(prefix, attributes);
     }
 
-    /** Whether the router is asked to use other nodes first. */
+    /** Sets whether all routes are sent with the lowest preference. */
     public void deprefer(boolean wanted) {
         rib.deprefer(wanted);
     }
 
-    /** The BGPPeer was edited. An established session goes on unless TCP or the OPEN are concerned. */
+    /** Applies a changed BGPPeer. An established session continues unless the change affects TCP or the OPEN. */
     public void configure(Peer next, long now) {
         Peer before = peer;
         peer = next;
@@ -189,7 +196,7 @@ public final class Session {
         dialAt = now;
     }
 
-    /** By which the router knows a session again. */
+    /** Returns the values by which the router recognizes a restarted session. */
     private static List<Object> identity(Peer peer) {
         return List.of(
                 peer.transport().toString(),
@@ -210,14 +217,14 @@ public final class Session {
                 peer.disableMp());
     }
 
-    /** The way to the router may be open again: a pause between attempts ends. */
+    /** Skips the rest of the retry delay, because the router may be reachable again. */
     public void dialNow(long now) {
         if (state == SessionState.ACTIVE) {
             dialAt = now;
         }
     }
 
-    /** An {@link Effect.Dial} has succeeded. */
+    /** Handles the success of an {@link Effect.Dial}. */
     public void connected(LocalEndpoint local, long now) {
         Handshake offer = Handshake.of(
                 peer,
@@ -244,7 +251,7 @@ public final class Session {
     }
 
     /**
-     * An {@link Effect.Dial} has failed.
+     * Handles the failure of an {@link Effect.Dial}.
      *
      * @param kind {@link Kind#REFUSED} or {@link Kind#EXISTS}
      */
@@ -252,16 +259,16 @@ public final class Session {
         fail(kind, Optional.empty(), cause, now);
     }
 
-    /** The connection was closed by the other side, or broke. */
+    /** Handles a connection that failed or that the router closed. */
     public void disconnected(long now) {
         if (state == SessionState.ESTABLISHED) {
-            // A router that closes with UPDATEs unread resets the connection, which may swallow its NOTIFICATION.
+            // A router that closes with unread UPDATEs resets the connection, which can discard its NOTIFICATION.
             String hint = now - establishedAt < SECOND
                     ? " as soon as it received routes: check its log and its prefix limit"
                     : "";
             fail(Kind.DOWN, Optional.empty(), "the router closed the connection" + hint, now);
         } else if (state.isConnected() && reasonIsFromRouter) {
-            // For a while after an error, routers hang up without a word.
+            // For some time after an error, routers close connections without a NOTIFICATION, so keep the last reason.
             familyOffer.closedSilently();
             failByRouter(Optional.empty(), reason, now);
         } else if (state.isConnected()) {
@@ -277,7 +284,7 @@ public final class Session {
         }
     }
 
-    /** BFD has found the path dead (RFC 5882 section 10.2). */
+    /** Handles a path failure that BFD has detected (RFC 5882 section 10.2). */
     public void pathDown(long now) {
         if (state == SessionState.ESTABLISHED) {
             fail(
@@ -287,7 +294,7 @@ public final class Session {
         }
     }
 
-    /** Bytes have come, in pieces of any size. */
+    /** Processes received bytes, which may be split at any point. */
     public void received(ByteBuffer bytes, long now) {
         try {
             while (state.isConnected() && bytes.hasRemaining()) {
@@ -368,7 +375,10 @@ public final class Session {
         rib.begin(negotiated);
     }
 
-    /** What time alone brings. Whatever has arrived must have been {@link #received} before, or a pause of this process looks like the router's. */
+    /**
+     * Runs the timers. Pass all pending input to {@link #received} first, or a pause of this process can expire the
+     * hold timer.
+     */
     public void tick(long now) {
         if (now >= leaveAt && rib.announced() > 0) {
             rib.withdrawAll();
@@ -400,7 +410,7 @@ public final class Session {
         }
     }
 
-    /** RFC 4271 sections 4.4 and 10. */
+    /** Queues a KEEPALIVE and schedules the next one (RFC 4271 sections 4.4 and 10). */
     private void keepAlive(long now) {
         if (!controlMessages.contains(Message.KEEPALIVE)) {
             controlMessages.add(Message.KEEPALIVE);
@@ -411,18 +421,23 @@ public final class Session {
         keepaliveAt = third == 0 ? NEVER : now + Math.max(SECOND, jittered(interval));
     }
 
-    /** Ends it for good without losing traffic: the routes are made unattractive, withdrawn after {@code drain}, and then the router is told. */
+    /**
+     * Ends the session permanently without losing traffic. It lowers the preference of the routes, withdraws them after
+     * {@code drain}, and then sends a NOTIFICATION.
+     */
     public void leave(Duration drain, long now) {
         rib.deprefer(true);
         leaveAt = rib.announced() > 0 ? now + drain.toNanos() : now;
     }
 
-    /** Ends it for good without a word, so that the router keeps the routes for the next speaker. */
+    /**
+     * Ends the session permanently without a NOTIFICATION, so that the router keeps the routes for the next speaker.
+     */
     public void restart() {
         end(Optional.empty(), "the speaker is restarting, and the router keeps its routes");
     }
 
-    /** Ends it for good and at once. */
+    /** Ends the session permanently and immediately. */
     public void remove() {
         end(
                 Optional.of(Notification.of(ErrorCode.DECONFIGURED)),
@@ -451,7 +466,8 @@ public final class Session {
         if (!cause.equals(reason)) {
             effects.add(new Effect.Report(wasUp ? Kind.DOWN : kind, cause));
         }
-        // The other program may go at any moment, as during a migration, and looking costs the router nothing.
+        // Do not back off while another process has the session. It can end at any time, as in a migration, and the
+        // check does not involve the router.
         if (wasUp && now - establishedAt >= STABLE_SESSION_NANOS || kind == Kind.EXISTS) {
             failures = kind == Kind.EXISTS ? 1 : 0;
         }

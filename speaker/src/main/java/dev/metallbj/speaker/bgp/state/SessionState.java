@@ -1,8 +1,10 @@
 package dev.metallbj.speaker.bgp.state;
 
-/** The states of RFC 4271 section 8.2.2. This speaker never listens, so that Active is only the pause between two attempts. */
+/**
+ * The states of RFC 4271 section 8.2.2. The speaker never listens, so Active is only the delay between two attempts.
+ */
 public enum SessionState {
-    /** Ended for good. */
+    /** The session has ended permanently. */
     IDLE("Idle"),
     CONNECT("Connect"),
     ACTIVE("Active"),
@@ -20,7 +22,7 @@ public enum SessionState {
         return this == OPEN_SENT || this == OPEN_CONFIRM || this == ESTABLISHED;
     }
 
-    /** As the RFC writes it. */
+    /** Returns the name used in the RFC. */
     @Override
     public String toString() {
         return text;

@@ -36,8 +36,8 @@ public final class SuccessorCheck {
     }
 
     /**
-     * Starts the check on a new thread. The result is true if a successor is expected. It is also true if the API server
-     * does not respond in time, because most Pod deletions are rolling updates.
+     * Starts the check on a new thread. The result is true if a successor is expected. It is also true if the API
+     * server does not respond in time, because most Pod deletions are rolling updates.
      */
     public CompletableFuture<Boolean> start() {
         return CompletableFuture.supplyAsync(

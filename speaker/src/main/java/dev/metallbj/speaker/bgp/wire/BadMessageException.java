@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.bgp.wire;
 
-/** The router has sent what ends the session. The message says why, for the user. */
+/** Signals a message from the router that ends the session. The exception's message is meant for the user. */
 public final class BadMessageException extends Exception {
     private final Notification notification;
 
@@ -9,7 +9,7 @@ public final class BadMessageException extends Exception {
         this.notification = notification;
     }
 
-    /** What the router is told. */
+    /** Returns the NOTIFICATION to send to the router. */
     public Notification notification() {
         return notification;
     }

@@ -1,6 +1,9 @@
 package dev.metallbj.speaker.bgp.wire;
 
-/** Code and subcode of the NOTIFICATIONs that are sent or understood (RFC 4271 section 4.5; RFC 4486, 6608, 8538, 9384, 9687). */
+/**
+ * The codes and subcodes of the NOTIFICATIONs that the speaker sends or recognizes (RFC 4271 section 4.5, and RFC 4486,
+ * 6608, 8538, 9384 and 9687).
+ */
 public enum ErrorCode {
     BAD_MARKER(1, 1),
     BAD_LENGTH(1, 2),
@@ -26,7 +29,7 @@ public enum ErrorCode {
     HARD_RESET(6, 9),
     BFD_DOWN(6, 10),
     SEND_HOLD_TIMER_EXPIRED(8, 0),
-    /** Any that is not named here. */
+    /** Any other code. */
     OTHER(0, 0);
 
     final int code;

@@ -3,7 +3,10 @@ package dev.metallbj.speaker.bgp.wire;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Cuts the bytes of one connection into messages, and checks their headers (RFC 4271 section 6.1). Holds one message at most. */
+/**
+ * Splits the bytes of one connection into messages and validates their headers (RFC 4271 section 6.1). It buffers at
+ * most one message.
+ */
 public final class MessageReader {
     private static final int LENGTH_OFFSET = 16;
     private static final int TYPE_OFFSET = 18;
@@ -11,9 +14,9 @@ public final class MessageReader {
     private final ByteBuffer partial = ByteBuffer.allocate(Message.MAX_LENGTH);
 
     /**
-     * Takes bytes until a message is whole; empty when all were taken and it is not.
+     * Consumes bytes until a message is complete. Returns empty if the input ends first.
      *
-     * @throws BadMessageException after which this reader is of no use
+     * @throws BadMessageException if the header is invalid; the reader is unusable afterwards
      */
     public Optional<Message> next(ByteBuffer input) throws BadMessageException {
         if (!fill(input, Message.HEADER_LENGTH)) {
@@ -37,7 +40,7 @@ public final class MessageReader {
         }
         int code = Byte.toUnsignedInt(partial.get(TYPE_OFFSET));
         Optional<MessageType> type = MessageType.of(code);
-        // An error in a NOTIFICATION is never answered (section 6.4).
+        // An error in a NOTIFICATION never gets a NOTIFICATION in response (section 6.4).
         boolean fits = type.map(one -> one == MessageType.NOTIFICATION || one.allows(length))
                 .orElse(true);
         if (length < Message.HEADER_LENGTH || length > Message.MAX_LENGTH || !fits) {

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.bgp.wire;
 import java.util.List;
 import java.util.Optional;
 
-/** The types of messages, in the order of their codes (RFC 4271 section 4.1, RFC 2918 section 3). */
+/** The message types, in the order of their codes (RFC 4271 section 4.1, RFC 2918 section 3). */
 public enum MessageType {
     OPEN(1, 29),
     UPDATE(2, 23),

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Why one side ends a session (RFC 4271 section 4.5). Immutable. */
+/** A NOTIFICATION message, which states why one side closes a session (RFC 4271 section 4.5). Immutable. */
 public final class Notification {
     private final int code;
     private final int subcode;
@@ -22,9 +22,9 @@ public final class Notification {
     }
 
     /**
-     * With a reason that routers log (RFC 9003).
+     * Returns an administrative shutdown with a reason that routers log (RFC 9003).
      *
-     * @param text at most 128 bytes, which is what older routers take
+     * @param text at most 128 bytes, which is the limit of older routers
      */
     public static Notification shutdown(String text) {
         byte[] bytes = text.getBytes(UTF_8);
@@ -36,7 +36,7 @@ public final class Notification {
                         .array());
     }
 
-    /** Never fails: what is missing counts as 0. Of a hard reset, the reason inside it. */
+    /** Parses a NOTIFICATION, treating missing fields as 0. For a hard reset, it returns the enclosed reason. */
     public static Notification read(Message message) {
         Notification outer = read(message.body());
         return outer.error() == ErrorCode.HARD_RESET && outer.data.length >= 2
@@ -59,7 +59,7 @@ public final class Notification {
                 .orElse(ErrorCode.OTHER);
     }
 
-    /** What an administrator gave as the reason, without control characters; empty if nothing. */
+    /** Returns the administrator's shutdown message without control characters, or an empty string if there is none. */
     public String text() {
         boolean mayHave = error() == ErrorCode.SHUTDOWN || error() == ErrorCode.RESET;
         if (!mayHave || data.length == 0 || Byte.toUnsignedInt(data[0]) >= data.length) {
@@ -78,7 +78,7 @@ public final class Notification {
                         .flip());
     }
 
-    /** Code and subcode, as {@code 6/2}. */
+    /** Returns the code and subcode, such as {@code 6/2}. */
     @Override
     public String toString() {
         return code + "/" + subcode;

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first message of each side (RFC 4271 section 4.2).
+ * An OPEN message, which each side sends first (RFC 4271 section 4.2).
  *
- * @param asn that of the capability, where there is one
- * @param capabilities without the unknown ones
+ * @param asn the ASN, taken from the four-octet capability if there is one
+ * @param capabilities the recognized capabilities
  */
 public record Open(long asn, int holdSeconds, int identifier, List<Capability> capabilities) {
     private static final byte VERSION = 4;
@@ -43,14 +43,14 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         return capabilities.stream().anyMatch(kind::isInstance);
     }
 
-    /** Who names no family at all speaks IPv4. */
+    /** Returns whether the sender offers the family. An OPEN without a multiprotocol capability implies IPv4. */
     public boolean offers(IpFamily family) {
         return has(Multiprotocol.class)
                 ? capabilities.contains(new Multiprotocol(Optional.of(family)))
                 : family == IpFamily.IPV4;
     }
 
-    /** An ASN where there is room for two octets only (RFC 6793 section 4.2.2). */
+    /** Returns the ASN for a two-octet field, or AS_TRANS if it does not fit (RFC 6793 section 4.2.2). */
     static short twoOctets(long asn) {
         return asn > 0xffff ? AS_TRANS : (short) asn;
     }
@@ -97,9 +97,9 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
     }
 
     /**
-     * Reads an OPEN; whether its values are acceptable is the session's to say.
+     * Parses an OPEN. The session validates its values.
      *
-     * @throws BadMessageException for another version, an unknown parameter, or lengths that do not add up
+     * @throws BadMessageException if the version is wrong, a parameter is unknown or the lengths are inconsistent
      */
     public static Open read(Message message) throws BadMessageException {
         ByteBuffer body = message.body();
@@ -129,7 +129,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
     }
 
     private static List<Capability> readParameters(ByteBuffer body) throws BadMessageException {
-        // RFC 9072 section 2
+        // The parameters may have extended lengths (RFC 9072 section 2).
         boolean extended = body.get(body.position()) != 0 && body.get(body.position() + 1) == EXTENDED_LENGTH;
         ByteBuffer parameters = value(body.position(body.position() + (extended ? 2 : 0)), extended);
         if (body.hasRemaining()) {
@@ -165,7 +165,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
                 }
             }
             case GRACEFUL_RESTART -> {
-                // Routers from before the RFC send it empty.
+                // Routers that predate the RFC send an empty value.
                 int word = value.remaining() < 2 ? 0 : value.getChar();
                 found.add(new GracefulRestart((word & RESTARTED) != 0, word & RESTART_TIME));
             }
@@ -174,7 +174,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         }
     }
 
-    /** Takes a length and so many bytes. */
+    /** Consumes a length field and returns the value that follows it. */
     private static ByteBuffer value(ByteBuffer from, boolean twoOctetLength) {
         int length = twoOctetLength ? from.getChar() : Byte.toUnsignedInt(from.get());
         ByteBuffer value = from.slice(from.position(), length);

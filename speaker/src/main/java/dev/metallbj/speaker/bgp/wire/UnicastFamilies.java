@@ -4,7 +4,7 @@ import dev.metallbj.config.IpFamily;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The numbers of the two unicast families (RFC 4760). */
+/** The AFI and SAFI numbers of IPv4 and IPv6 unicast (RFC 4760). */
 final class UnicastFamilies {
     static final byte SAFI = 1;
 
@@ -14,7 +14,7 @@ final class UnicastFamilies {
         return (short) (family == IpFamily.IPV4 ? 1 : 2);
     }
 
-    /** AFI, a zero and SAFI, as capabilities and ROUTE-REFRESH have them. */
+    /** Returns the AFI, a zero byte and the SAFI, as capabilities and ROUTE-REFRESH messages encode them. */
     static int word(IpFamily family) {
         return afi(family) << 16 | SAFI;
     }

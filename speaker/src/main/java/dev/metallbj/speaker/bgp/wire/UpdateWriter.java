@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Writes the UPDATEs of one family on one session, each with as many prefixes as fit (RFC 4271 section 4.3, RFC 4760).
+ * Encodes the UPDATEs of one family on one session, each with as many prefixes as fit (RFC 4271 section 4.3, RFC 4760).
  *
- * @param asn ours
- * @param internal iBGP: an empty AS path, and a local preference
- * @param fourOctets whether the router knows ASNs of four octets
- * @param nextHop one address, or a global and a link-local IPv6 one (RFC 2545 section 3)
+ * @param asn the local ASN
+ * @param internal whether the session is iBGP, which has an empty AS path and a local preference
+ * @param fourOctets whether the router supports four-octet ASNs
+ * @param nextHop one address, or a global and a link-local IPv6 address (RFC 2545 section 3)
  */
 public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean fourOctets, List<IpAddress> nextHop) {
     private static final int WELL_KNOWN = 0x40;
@@ -36,19 +36,22 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     private static final short SEQUENCE_OF_ONE = 0x0201;
     private static final int MAX_PREFIX_BYTES = 17;
 
-    /** For prefixes and attributes, beside the header, the two lengths and the longest head of an MP_REACH_NLRI. */
+    /**
+     * The space for prefixes and attributes after the header, the two length fields and the longest MP_REACH_NLRI
+     * header.
+     */
     private static final int MAX_PAYLOAD_BYTES = Message.MAX_LENGTH - Message.HEADER_LENGTH - 4 - 41;
 
     public UpdateWriter {
         nextHop = List.copyOf(nextHop);
     }
 
-    /** Says that all routes of the family have been sent (RFC 4724 section 2). */
+    /** Returns the marker that follows the initial routes of a family (RFC 4724 section 2). */
     public static Message endOfRib(IpFamily family) {
         return withdrawal(family, family != IpFamily.IPV4, ByteBuffer.allocate(0));
     }
 
-    /** None if there are so many communities that no prefix fits beside them. */
+    /** Returns the UPDATEs for the prefixes, or none if the communities leave no space for a prefix. */
     public List<Message> announce(List<Cidr> prefixes, long localPref, List<CommunityValue> communities) {
         ByteBuffer attributes = attributes(localPref, communities);
         int capacity = MAX_PAYLOAD_BYTES - attributes.remaining();
@@ -85,7 +88,7 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     private Message announcement(ByteBuffer attributes, ByteBuffer nlri) {
         ByteBuffer body = ByteBuffer.allocate(Message.MAX_LENGTH).putInt(0);
         if (isMultiprotocol()) {
-            // First of all attributes (RFC 7606 section 5.1); it takes the prefixes.
+            // MP_REACH_NLRI must be the first attribute (RFC 7606 section 5.1), and it contains the prefixes.
             int hops = 16 * nextHop.size();
             writeHeader(body, OPTIONAL, MP_REACH_NLRI, 5 + hops + nlri.remaining())
                     .putShort(UnicastFamilies.afi(family))
@@ -116,7 +119,7 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
         body.putShort(2, (short) (body.position() - 4));
     }
 
-    /** In the order of their types. */
+    /** Encodes the attributes in the order of their type codes. */
     private ByteBuffer attributes(long localPref, List<CommunityValue> communities) {
         ByteBuffer out = ByteBuffer.allocate(64 + 12 * communities.size());
         writeHeader(out, WELL_KNOWN, ORIGIN, 1).put((byte) 0);

@@ -1,4 +1,7 @@
-/** BGP's messages on bytes, as far as a speaker that only announces needs them (RFC 4271 section 4). Pure; knows nothing of sessions. */
+/**
+ * Encodes and decodes the BGP messages that an announce-only speaker needs (RFC 4271 section 4). The package is pure
+ * and does not depend on sessions.
+ */
 @NullMarked
 package dev.metallbj.speaker.bgp.wire;
 

@@ -5,8 +5,8 @@ import dev.metallbj.election.Interfaces;
 import java.util.Optional;
 
 /**
- * A pool, and where this node may announce its addresses.
+ * A pool and the interfaces on which this node may announce its IPs.
  *
- * @param interfaces empty when no advertisement lets this node do so; other nodes may still
+ * @param interfaces empty if no advertisement for the pool selects this node
  */
 public record AdvertisedPool(Pool pool, Optional<Interfaces> interfaces) {}

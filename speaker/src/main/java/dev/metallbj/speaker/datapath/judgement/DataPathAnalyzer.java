@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a {@link NetworkSnapshot}. */
+/** Finds data path problems in a {@link NetworkSnapshot}. */
 public final class DataPathAnalyzer {
-    /** So many addresses are named in a message. */
+    /** The number of addresses that a message lists. */
     private static final int MAX_LISTED_ADDRESSES = 3;
 
-    /** A prefix length that is no network. */
+    /** The prefix length of a single IPv4 address, which implies no subnet. */
     private static final int HOST_PREFIX_LENGTH = 32;
 
     private final NetworkSnapshot snapshot;
@@ -30,7 +30,7 @@ public final class DataPathAnalyzer {
         this.snapshot = snapshot;
     }
 
-    /** Everything that is wrong, each once. */
+    /** Returns all findings, without duplicates. */
     public static List<Finding> analyze(NetworkSnapshot snapshot) {
         DataPathAnalyzer analyzer = new DataPathAnalyzer(snapshot);
         analyzer.checkLocalAddresses();
@@ -40,7 +40,7 @@ public final class DataPathAnalyzer {
         return List.copyOf(analyzer.findings.values());
     }
 
-    // By interface that has them: kube-ipvs0 has thousands.
+    // Group the addresses by interface, because kube-ipvs0 can have thousands.
     private void checkLocalAddresses() {
         Map<String, List<LocalAddress>> ofPools = new LinkedHashMap<>();
         for (LocalAddress address : snapshot.addresses()) {
@@ -102,7 +102,7 @@ public final class DataPathAnalyzer {
         }
     }
 
-    // For IPv6 the kernel answers on the interface that has the address, and on no other.
+    // For IPv6, the kernel replies only on the interface that has the address.
     private boolean replies(Link link, LocalAddress address) {
         boolean here = link.name().equals(address.interfaceName());
         return switch (address.ip().family()) {
@@ -130,7 +130,7 @@ public final class DataPathAnalyzer {
         return null;
     }
 
-    // Of IPv4 only: an IPv6 interface always has an address, and there is no rp_filter.
+    // This checks only IPv4, because an IPv6 interface always has an address and IPv6 has no rp_filter.
     private void checkPool(Pool pool, Interfaces advertisedOn) {
         List<Link> on = new ArrayList<>();
         for (Link link : snapshot.links()) {
@@ -155,11 +155,9 @@ public final class DataPathAnalyzer {
         }
     }
 
-    /*
-     * A strict filter drops a packet whose sender is not reached through the interface it came in on. It hurts where clients of other networks come in
-     * through a router of the pool's network, on an interface that is not the one of the default route: the way back to them is the default route. On
-     * the interface of the default route, and for clients in the pool's own network, it does no harm.
-     */
+    // Strict rp_filter drops a packet if the route to its sender uses another interface than the one it arrived on.
+    // This affects clients in other subnets if the pool's interface does not have the default route. It does not affect
+    // the interface with the default route, or clients in the pool's own subnet.
     private void checkReturnPath(Link link) {
         String out = snapshot.routes().defaultInterface();
         if (!out.isEmpty()

@@ -1,19 +1,19 @@
 package dev.metallbj.speaker.datapath.judgement;
 
 /**
- * Something that is wrong.
+ * A data path problem.
  *
- * @param subject what tells it from other findings of the same risk: interfaces or a pool; two findings with the same risk and subject are the same one
- * @param text for a person: what is the case, and what follows
- * @param remedy what would be right
+ * @param subject the interface, pool or Service concerned; together with the risk, it identifies the finding
+ * @param text the problem and its consequence
+ * @param remedy the suggested fix
  */
 public record Finding(Risk risk, String subject, String text, String remedy) {
-    /** All in one. */
+    /** Returns the text followed by the suggested fix. */
     public String message() {
         return text + ". " + remedy;
     }
 
-    /** The same for the same finding, though numbers in the message change. */
+    /** Returns an identifier that stays the same when details in the message change. */
     public String key() {
         return risk.label() + " " + subject;
     }

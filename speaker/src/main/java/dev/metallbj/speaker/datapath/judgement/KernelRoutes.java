@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The IPv4 routes of the main table that matter here.
+ * The parts of the kernel's routing tables that the speaker needs.
  *
- * @param defaultInterface through which the default route with the lowest metric leaves; empty = there is none
- * @param onLink networks that are reached without a router
+ * @param defaultInterface the interface of the IPv4 default route with the lowest metric, or empty if there is none
+ * @param onLink the directly connected subnets and gateways
  */
 public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
-    /** None known. */
+    /** An empty routing table. */
     public static final KernelRoutes NONE = new KernelRoutes("", List.of());
 
     private static final int DESTINATION = 1;
@@ -30,7 +30,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
     private static final int RTF_LOCAL = 0x8000_0000;
     private static final int IPV6_COLUMNS = 10;
 
-    /** A network behind an interface. */
+    /** A subnet or gateway that is directly connected to an interface. */
     public record OnLink(String interfaceName, Cidr network) {}
 
     public KernelRoutes {
@@ -38,9 +38,9 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
     }
 
     /**
-     * Reads the lines of {@code /proc/net/route} (proc(5)); what is no such line is left out.
+     * Parses the lines of {@code /proc/net/route} (proc(5)), skipping malformed ones.
      *
-     * @param order of the machine that wrote them: addresses are numbers in network order that are read as if they were in this one
+     * @param order the machine's byte order, because the kernel prints network-order addresses as host-order numbers
      */
     public static KernelRoutes parse(List<String> lines, ByteOrder order) {
         String defaultInterface = "";
@@ -66,7 +66,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
                     onLink.add(new OnLink(words[0], new Cidr(IpAddress.ofV4(bits(words[GATEWAY], order)), 32)));
                 }
             } catch (NumberFormatException _) {
-                // The heading.
+                // This is the header line.
             }
         }
         return new KernelRoutes(defaultInterface, List.copyOf(onLink));

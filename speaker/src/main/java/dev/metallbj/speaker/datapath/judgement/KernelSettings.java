@@ -1,14 +1,14 @@
 package dev.metallbj.speaker.datapath.judgement;
 
 /**
- * Kernel parameters of IPv4 on an interface, as they take effect: the larger of its own and that of {@code all}.
+ * The effective IPv4 parameters of an interface. Each is the maximum of the interface's value and that of {@code all}.
  *
- * @param arpIgnore 0 answers for every local address, 1 for those of the interface asked on, 2 for these to askers of the same network, 3 for all but
- *     those of scope host, 8 for none
- * @param rpFilter 0 no check of the way back, 1 it must be through the same interface (strict), 2 it must exist (loose)
+ * @param arpIgnore 0 replies for every local address, 1 only for those of the receiving interface, 2 additionally
+ *     requires a sender in the same subnet, 3 replies for all except those with host scope, and 8 for none
+ * @param rpFilter 0 disables the reverse path check, 1 is strict mode and 2 is loose mode
  */
 public record KernelSettings(int arpIgnore, int rpFilter) {
-    /** What is not known is not accused. */
+    /** Values that cause no finding, used when the real ones are unknown. */
     public static final KernelSettings HARMLESS = new KernelSettings(8, 0);
 
     private static final int INTERFACE_ONLY = 1;
@@ -22,10 +22,10 @@ public record KernelSettings(int arpIgnore, int rpFilter) {
     }
 
     /**
-     * Whether the kernel answers ARP for a local address.
+     * Returns whether the kernel replies to ARP requests for a local address.
      *
-     * @param onThisInterface whether it is an address of the interface asked on
-     * @param onLoopback whether it is one of {@code lo}, which has scope host unless somebody says otherwise
+     * @param onThisInterface whether the receiving interface has the address
+     * @param onLoopback whether {@code lo} has the address, in which case it is assumed to have host scope
      */
     boolean replies(boolean onThisInterface, boolean onLoopback) {
         return switch (arpIgnore) {

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that is judged.
+ * The input of {@link DataPathAnalyzer}.
  *
- * @param links on which this speaker may announce, of either family
- * @param addresses of this node, on all its interfaces
- * @param settings by the name of the interface
+ * @param links the interfaces on which this speaker may announce either family
+ * @param addresses the addresses of all interfaces of this node
+ * @param settings the kernel parameters by interface name
  */
 public record NetworkSnapshot(
         List<Link> links,

@@ -1,20 +1,20 @@
 package dev.metallbj.speaker.datapath.judgement;
 
-/** What can be wrong. */
+/** The kinds of data path problem. */
 public enum Risk {
-    /** The kernel of this node answers ARP or NDP for an address of a pool by itself, so that two nodes may answer. */
+    /** This node's kernel replies to ARP or NDP for an IP of a pool, so two nodes may reply. */
     KERNEL_ANSWERS("kernel_answers", "KernelAnswers", true),
 
-    /** As before, and the address is there because kube-proxy runs in IPVS mode without strictARP. */
+    /** The kernel replies because kube-proxy runs in IPVS mode without strictARP. */
     IPVS_WITHOUT_STRICT_ARP("ipvs_without_strict_arp", "IpvsWithoutStrictArp", true),
 
-    /** Packets of clients in other networks are dropped where they come in: the way back to them is through another interface. */
+    /** Packets from other subnets are dropped, because the return route uses another interface. */
     REVERSE_PATH_FILTER("reverse_path_filter", "ReversePathFilter", true),
 
-    /** A pool is advertised on interfaces none of which has an IPv4 address. */
+    /** A pool is advertised only on interfaces without an IPv4 address. */
     NO_ADDRESS("no_address", "PoolOnNoAddress", false),
 
-    /** A pool is advertised on interfaces none of which is in its network. */
+    /** A pool is advertised only on interfaces outside its subnet. */
     OTHER_NETWORK("other_network", "PoolOfOtherNetwork", false),
     /** This node announces an IP of a subnet that other nodes are in, but this node is not. */
     OUTSIDE_SUBNET("outside_subnet", "AnnouncedOutsideSubnet", true);
@@ -29,17 +29,17 @@ public enum Risk {
         this.warning = warning;
     }
 
-    /** The value of a metric's label. */
+    /** Returns the value of the metric's {@code kind} label. */
     public String label() {
         return label;
     }
 
-    /** One word in camel case, for reports about the node. */
+    /** Returns the condition type in the speaker's ConfigurationState. */
     public String kind() {
         return kind;
     }
 
-    /** Whether it breaks something; otherwise it is a hint, and may be meant. */
+    /** Returns whether the risk breaks traffic. Otherwise it is a hint about a setup that may be intended. */
     public boolean isWarning() {
         return warning;
     }

@@ -1,9 +1,10 @@
 /**
- * What is wrong on this node with the way of a packet to an address of a pool, as far as interfaces, addresses, routes and kernel parameters show it.
+ * Finds problems on the path of a packet to a pool's IP, using this node's interfaces, addresses, routes and kernel
+ * parameters.
  *
- * <p>Pure: a {@link dev.metallbj.speaker.datapath.judgement.NetworkSnapshot} goes in, findings come out. Any thread. Must not know: where the situation was
- * read, and what is done about a finding. Source: behaviour 6 and 7.5; Linux {@code Documentation/networking/ip-sysctl.rst} for {@code
- * arp_ignore} and {@code rp_filter}; RFC 3704 section 2.2.
+ * <p>The package is pure and thread-safe. It does not depend on how its input is read or how findings are reported. See
+ * behaviour 6 and 7.5, RFC 3704 section 2.2, and {@code arp_ignore} and {@code rp_filter} in Linux's
+ * {@code Documentation/networking/ip-sysctl.rst}.
  */
 @NullMarked
 package dev.metallbj.speaker.datapath.judgement;

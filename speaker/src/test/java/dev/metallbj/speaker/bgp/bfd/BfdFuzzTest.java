@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Seeded mutations of a control packet; {@code -Dfuzz.inputs=N} sets how many. */
+/** Feeds seeded mutations of a control packet to a session. {@code -Dfuzz.inputs=N} sets the number of packets. */
 class BfdFuzzTest {
     @Test
     void mutatedPacketsNeverCauseInvalidOutputOrABusyLoop() {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Two sessions with each other, in virtual time; real routers are in the lab. */
+/** Connects two sessions in virtual time. The lab tests BFD with real routers. */
 class BfdSessionTest {
     private static final BfdProfile FAST = new BfdProfile("fast", 100, 100, 3, false, false, 254);
 
@@ -86,7 +86,7 @@ class BfdSessionTest {
         return new BfdSession(profile, discriminator, mayResume, random::nextDouble, now);
     }
 
-    /** Returns how many packets ours has sent. */
+    /** Advances the time and returns the number of packets that the local session sent. */
     private int run(int millis, boolean passes) {
         int sent = 0;
         for (int i = 0; i < millis; i++) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Our messages against MetalLB's, and those of real routers against a session. */
+/** Compares the speaker's messages with MetalLB's, and replays the messages of real routers to a session. */
 class BgpWireVectorsTest {
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
@@ -87,7 +87,7 @@ class BgpWireVectorsTest {
                                 .valueStream()
                                 .map(BgpWireVectorsTest::community)
                                 .toList()));
-        // What MetalLB cannot write is written here all the same.
+        // The speaker also encodes the cases for which MetalLB returns an error.
         assertEquals(Set.of(prefix), ours.routes.keySet());
         if (!one.has("error")) {
             assertEquals(new RouterTable().read(bytes(one)).routes, ours.routes);
@@ -104,7 +104,7 @@ class BgpWireVectorsTest {
     private static void withdraw(JsonNode one) {
         UpdateWriter writer = new UpdateWriter(IpFamily.IPV4, 1, false, true, List.of(SessionFixture.LOCAL.address()));
         JsonNode input = one.at("/input/prefixes");
-        // A number stands for more than MetalLB can write.
+        // A numeric input is a count of prefixes that is too large for MetalLB.
         List<Cidr> prefixes = input.isNumber()
                 ? IntStream.range(0, input.asInt())
                         .mapToObj(i -> new Cidr(IpAddress.ofV4(i), 32))

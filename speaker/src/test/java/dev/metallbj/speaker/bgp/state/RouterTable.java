@@ -13,9 +13,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** What a router has after some UPDATEs, by a reader that shares no code with the writer. */
+/** Applies UPDATEs as a router would, with a decoder that shares no code with the encoder. */
 final class RouterTable {
-    /** The values of each prefix's attributes in hex, by type; of MP_REACH_NLRI the next hop. */
+    /**
+     * The attribute values of each prefix in hexadecimal, by type code. For MP_REACH_NLRI, the value is the next hop.
+     */
     final Map<Cidr, Map<Integer, String>> routes = new HashMap<>();
 
     final List<Cidr> withdrawn = new ArrayList<>();

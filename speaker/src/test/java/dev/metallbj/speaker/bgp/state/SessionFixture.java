@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A session in virtual time, with the test as its router. */
+/** Runs a session in virtual time, with the test acting as the router. */
 final class SessionFixture {
     static final long SECOND = 1_000_000_000L;
     static final LocalEndpoint LOCAL =
@@ -112,7 +112,7 @@ final class SessionFixture {
         return all(session::nextEffect);
     }
 
-    /** The NOTIFICATION with which it has closed the connection, {@code close} without one, or {@code open}. */
+    /** Returns the NOTIFICATION that the session sent, {@code close} if it closed without one, or {@code open}. */
     String outcome() {
         for (Effect effect : effects()) {
             if (effect instanceof Effect.Close close) {

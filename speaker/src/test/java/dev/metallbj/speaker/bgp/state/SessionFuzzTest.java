@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Seeded mutations of what a router sends, in pieces of any size; {@code -Dfuzz.inputs=N} sets how many. */
+/**
+ * Feeds seeded mutations of a router's messages to a session, split at random points. {@code -Dfuzz.inputs=N} sets the
+ * number of inputs.
+ */
 class SessionFuzzTest {
     private static final Cidr PREFIX = SessionFixture.prefix("198.51.100.7/32");
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A week of virtual time with outages, resets, a socket that is full and jumps of the clock, while routes come and go. */
+/** Simulates a week of route changes with outages, resets, full socket buffers and clock jumps. */
 class SessionWeekTest {
     private static final long WEEK = Duration.ofDays(7).toNanos();
     private static final int HOLD = 9;

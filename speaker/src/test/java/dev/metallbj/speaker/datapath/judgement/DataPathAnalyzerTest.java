@@ -109,7 +109,7 @@ class DataPathAnalyzerTest {
         routes = new KernelRoutes("eth1", List.of());
         assertEquals(List.of(), keys());
         routes = KernelRoutes.NONE;
-        assertEquals(List.of(), keys(), "no way back to anybody else at all");
+        assertEquals(List.of(), keys(), "there is no default route");
         routes = new KernelRoutes("eth0", List.of());
         settings.put("eth1", new KernelSettings(0, 2));
         assertEquals(List.of(), keys(), "loose");
@@ -121,7 +121,7 @@ class DataPathAnalyzerTest {
         assertEquals(List.of("other_network one"), keys());
         routes = new KernelRoutes(
                 "eth0", List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))));
-        assertEquals(List.of(), keys(), "a route says that they are there");
+        assertEquals(List.of(), keys(), "an on-link route covers the pool");
         advertised = Interfaces.named(Set.of("eth1"));
         assertEquals(List.of("no_address one"), keys());
     }
