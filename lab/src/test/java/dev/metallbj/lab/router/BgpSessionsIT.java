@@ -12,6 +12,10 @@ import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -226,6 +230,18 @@ class BgpSessionsIT {
         bgp.await(false, expectsSuccessor);
         other.label("edge", "true");
         assertTrue(expectsSuccessor.get());
+        // After an uninstall, the speaker's service account has no permissions.
+        Config withoutPermissions = new ConfigBuilder(bgp.lab.kubernetes().getConfiguration())
+                .withImpersonateUsername("uninstalled")
+                .build();
+        try (KubernetesClient denied =
+                new KubernetesClientBuilder().withConfig(withoutPermissions).build()) {
+            bgp.await(
+                    false,
+                    () -> new SuccessorCheck(denied, bgp.lab.namespace(), other.speakerPod(), other.name())
+                            .start()
+                            .join());
+        }
         daemonSet.delete();
         bgp.await(false, expectsSuccessor);
     }
