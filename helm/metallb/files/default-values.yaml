@@ -233,6 +233,10 @@ prometheus:
       enabled: true
       labels:
         severity: warning
+    problem:
+      enabled: true
+      labels:
+        severity: warning
     noSpeaker:
       enabled: true
       labels:

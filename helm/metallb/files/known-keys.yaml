@@ -118,6 +118,9 @@ prometheus.prometheusRule.extraAlerts: used
 prometheus.prometheusRule.noSpeaker: group
 prometheus.prometheusRule.noSpeaker.enabled: used
 prometheus.prometheusRule.noSpeaker.labels: used
+prometheus.prometheusRule.problem: group
+prometheus.prometheusRule.problem.enabled: used
+prometheus.prometheusRule.problem.labels: used
 prometheus.prometheusRule.servicesPending: group
 prometheus.prometheusRule.servicesPending.enabled: used
 prometheus.prometheusRule.servicesPending.labels: used

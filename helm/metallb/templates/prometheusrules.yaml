@@ -13,6 +13,7 @@ template for each configured threshold.
       "MetalLBAddressConflict" "addressConflict"
       "MetalLBSplitBrainAvoided" "splitBrainAvoided"
       "MetalLBStaleCache" "staleCache"
+      "MetalLBProblem" "problem"
       "MetalLBNoSpeaker" "noSpeaker" }}
 {{- $usage := $own.addressPoolUsage | default dict }}
 {{- $rules := list }}

@@ -89,6 +89,14 @@ groups:
     annotations:
       summary: A component is disconnected from the API server
       message: '{{ $labels.pod }} has been unable to watch the API server for more than 2 minutes. It keeps working from its caches, but does not see new or changed Services. To find the cause, search its log for cachesStale.'
+  - alert: MetalLBProblem
+    expr: max by (namespace, code) (metallb_controller_problems{severity="error"}) > 0
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: 'The controller reports the error {{ $labels.code }}'
+      message: 'The error {{ $labels.code }} has lasted for more than 10 minutes. To see the cause and a suggested fix, run: kubectl metallb doctor'
   - alert: MetalLBNoSpeaker
     expr: absent(metallb_build_info{component="speaker"})
     for: 5m

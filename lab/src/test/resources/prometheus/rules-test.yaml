@@ -108,6 +108,25 @@ tests:
         message: 'All addresses in pool green are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - {eval_time: 4m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
 
+- name: A lasting error fires once for all controller replicas, and a warning does not fire
+  interval: 1m
+  input_series:
+  - series: metallb_controller_problems{code="no-interface",severity="error",pod="controller-1"}
+    values: 1x12
+  - series: metallb_controller_problems{code="no-interface",severity="error",pod="controller-2"}
+    values: 1x12
+  - series: metallb_controller_problems{code="unknown-pool",severity="warning",pod="controller-1"}
+    values: 1x12
+  alert_rule_test:
+  - {eval_time: 9m, alertname: MetalLBProblem, exp_alerts: []}
+  - eval_time: 11m
+    alertname: MetalLBProblem
+    exp_alerts:
+    - exp_labels: {severity: warning, code: no-interface}
+      exp_annotations:
+        summary: The controller reports the error no-interface
+        message: 'The error no-interface has lasted for more than 10 minutes. To see the cause and a suggested fix, run: kubectl metallb doctor'
+
 - name: Services wait; a second family that is missing is no reason to wake anybody
   interval: 1m
   input_series:

@@ -1,11 +1,11 @@
 package dev.metallbj.controller;
 
 import dev.metallbj.controller.ControllerFlags.WebhookMode;
+import dev.metallbj.controller.home.ImageProcessors;
 import dev.metallbj.controller.home.NodesWithoutImage;
 import dev.metallbj.controller.home.SpeakerWatch;
 import dev.metallbj.controller.lease.Leadership;
 import dev.metallbj.controller.lease.Term;
-import dev.metallbj.controller.overview.watch.Sources;
 import dev.metallbj.controller.pool.ConfigSource;
 import dev.metallbj.controller.pool.OldConfigMap;
 import dev.metallbj.controller.report.PoolReports;
@@ -14,6 +14,9 @@ import dev.metallbj.controller.secret.MemberlistSecret;
 import dev.metallbj.controller.service.NodeAddresses;
 import dev.metallbj.controller.service.ReconcilerThread;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.status.ProblemMetrics;
+import dev.metallbj.controller.status.collect.ControllerCaches;
+import dev.metallbj.controller.status.collect.SnapshotCollector;
 import dev.metallbj.controller.values.ValuesObjects;
 import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
@@ -161,24 +164,24 @@ public final class Controller implements AutoCloseable {
         webhooks = mode == WebhookMode.DISABLED
                 ? Optional.empty()
                 : Optional.of(WebhookServer.open(arguments, client, namespace, health, this::services, nodes::all));
+        SnapshotCollector collector = new SnapshotCollector(new ControllerCaches(
+                namespace,
+                version(),
+                arguments.get(CommonFlags.LB_CLASS),
+                new ImageProcessors(arguments.get(ControllerFlags.PROCESSORS)),
+                reconciler,
+                nodes,
+                speakers,
+                configuration,
+                health));
+        if (mode != WebhookMode.ONLYWEBHOOK) {
+            metrics.beforeScrape(new ProblemMetrics(collector, metrics)::refresh);
+        }
         metricsPort = MetricsHttp.start(arguments, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
         statusPage = mode == WebhookMode.ONLYWEBHOOK || arguments.get(ControllerFlags.STATUS_PAGE_PORT) == 0
                 ? Optional.empty()
                 : Optional.of(new StatusPagePort(
-                        arguments,
-                        new Sources(
-                                client,
-                                namespace,
-                                version(),
-                                arguments.get(CommonFlags.LB_CLASS),
-                                reconciler,
-                                nodes,
-                                speakers,
-                                configuration,
-                                rights,
-                                health),
-                        own(arguments, namespace),
-                        timers.statusPageLinger()));
+                        arguments, client, collector, rights, own(arguments, namespace), timers.statusPageLinger()));
     }
 
     private Optional<ValuesObjects> valuesObjects(Arguments arguments, KubernetesClient client, String namespace) {

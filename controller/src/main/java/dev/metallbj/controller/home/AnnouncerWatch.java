@@ -3,7 +3,7 @@ package dev.metallbj.controller.home;
 import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.NodeFacts;
-import dev.metallbj.controller.overview.seen.SeenSpeaker;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.Change;
@@ -134,10 +134,10 @@ final class AnnouncerWatch implements AutoCloseable {
     }
 
     /** Every speaker's Pod that is bound to a node, as last seen. Any thread. */
-    void forEachPod(Consumer<SeenSpeaker> reader) {
+    void forEachPod(Consumer<SpeakerInfo> reader) {
         pods.forEach(pod -> {
             if (!pod.node().isEmpty()) {
-                reader.accept(new SeenSpeaker(
+                reader.accept(new SpeakerInfo(
                         pod.getMetadata().getName(),
                         pod.node(),
                         pod.version(),

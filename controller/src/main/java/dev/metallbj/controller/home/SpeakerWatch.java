@@ -2,7 +2,7 @@ package dev.metallbj.controller.home;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.overview.seen.SeenSpeaker;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
@@ -61,7 +61,7 @@ public final class SpeakerWatch implements AutoCloseable {
     }
 
     /** Every speaker's Pod that is bound to a node, as last seen; several of a node while one takes the place of another. Any thread. */
-    public void forEachPod(Consumer<SeenSpeaker> reader) {
+    public void forEachPod(Consumer<SpeakerInfo> reader) {
         announcers.forEachPod(reader);
     }
 

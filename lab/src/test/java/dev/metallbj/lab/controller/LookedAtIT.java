@@ -127,7 +127,7 @@ class LookedAtIT {
     private static Set<String> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .map(Thread::getName)
-                .filter(Set.of("onlookers", "reports", "doctor", "status-page-port")::contains)
+                .filter(Set.of("status-linger", "status-lists", "status-poller", "status-page-port")::contains)
                 .collect(Collectors.toSet());
     }
 }

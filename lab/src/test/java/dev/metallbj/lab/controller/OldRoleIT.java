@@ -127,14 +127,14 @@ class OldRoleIT {
         try (HttpClient http = HttpClient.newHttpClient()) {
             String text = http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
                     .body();
-            assertTrue(text.startsWith("1 address is assigned, and who answers is not known"), text);
+            assertTrue(text.startsWith("1 IP assigned, announcements unknown"), text);
             for (String missing : List.of(
                     "nodes at the cluster scope",
                     "servicel2statuses.metallb.io in the namespace",
                     "events at the cluster scope")) {
-                assertTrue(text.contains("without \"watch " + missing), () -> missing + ":\n" + text);
+                assertTrue(text.contains("watch " + missing), () -> missing + ":\n" + text);
             }
-            assertTrue(text.contains("Install the chart's roles"), text);
+            assertTrue(text.contains("install the RBAC roles of this version"), text);
         }
     }
 

@@ -6,11 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.controller.certificate.AuthorityCheck;
-import dev.metallbj.controller.certificate.ServiceHost;
-import dev.metallbj.controller.doctor.Examination;
-import dev.metallbj.controller.doctor.examine.Examiner;
-import dev.metallbj.controller.rival.OtherControllers;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.ConfigurationState.Condition;
 import dev.metallbj.crd.ConfigurationState.ConditionStatus;
@@ -26,10 +21,6 @@ import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.StatusPatch;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -362,37 +353,6 @@ class FaultsIT {
                                 "2026-01-01T00:00:00Z",
                                 "Reported",
                                 version))));
-    }
-
-    @Test
-    @Order(5)
-    void whatNeedsAControllerWithOtherRightsOrWebhooksIsFound() throws InterruptedException {
-        Config nobody = new ConfigBuilder(lab.kubernetes().getConfiguration())
-                .withImpersonateUsername("nobody")
-                .build();
-        try (KubernetesClient client =
-                        new KubernetesClientBuilder().withConfig(nobody).build();
-                Examiner blind = examiner(client);
-                Examiner other = examiner(lab.kubernetes())) {
-            assertEquals(3, looked(blind).missing().size(), () -> "" + blind.latest());
-            assertTrue(looked(other).authority().isPresent(), () -> "" + other.latest());
-        }
-    }
-
-    private static Examiner examiner(KubernetesClient client) {
-        return new Examiner(
-                client,
-                new OtherControllers.Own(OPERATOR, "", "metallb-controller", ""),
-                List.of(),
-                Optional.of(new AuthorityCheck(
-                        client, new ServiceHost(OPERATOR, "metallb-webhook-service"), "metallb-webhook-cert")),
-                () -> {});
-    }
-
-    private static Examination looked(Examiner examiner) throws InterruptedException {
-        examiner.start();
-        examiner.awaitFirst(PATIENCE);
-        return examiner.latest();
     }
 
     @Test

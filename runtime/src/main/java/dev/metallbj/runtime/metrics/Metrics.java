@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Everything that one process exposes. Families are declared once at start; their series come and go. Thread-safe.
@@ -22,6 +23,7 @@ public final class Metrics {
 
     private final PrometheusMeterRegistry ordinary = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ConcurrentSkipListMap<String, Family<?>> families = new ConcurrentSkipListMap<>();
+    private final List<Runnable> refreshers = new CopyOnWriteArrayList<>();
 
     /**
      * Declares a family of gauges whose name is scraped as it is given.
@@ -64,6 +66,11 @@ public final class Metrics {
                 .set(1, component, Runtime.version().toString(), version);
     }
 
+    /** Runs the task at the start of every scrape, on the scrape's thread. For series that are costly to keep current. */
+    public void beforeScrape(Runnable task) {
+        refreshers.add(task);
+    }
+
     /** For ordinary meters, which Micrometer may rename to its conventions. Their names must not begin with {@code metallb}. */
     public MeterRegistry ordinary() {
         return ordinary;
@@ -75,6 +82,7 @@ public final class Metrics {
      * @throws IOException when the reader of the stream is gone
      */
     public void writeTo(OutputStream stream) throws IOException {
+        refreshers.forEach(Runnable::run);
         ordinary.scrape(stream, "text/plain");
         Writer text = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
         for (Family<?> family : families.values()) {

@@ -1,0 +1,90 @@
+package dev.metallbj.controller.status;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.status.check.Diagnosis;
+import dev.metallbj.controller.status.render.DetailsCommands;
+import dev.metallbj.controller.status.render.HealthCommands;
+import dev.metallbj.controller.status.render.ListCommands;
+import dev.metallbj.controller.status.render.PlanCommands;
+import dev.metallbj.controller.status.render.RequestException;
+import dev.metallbj.controller.status.render.Response;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.UnmanagedService;
+import java.util.List;
+import java.util.Optional;
+
+/** Maps the path of each plugin command to the data that it needs and to its renderer. Any thread. */
+final class CommandRouter {
+    /** Runs a command on the caller's thread. */
+    interface Command {
+        Response run(Query query) throws RequestException, InterruptedException;
+    }
+
+    private final StatusSource source;
+
+    CommandRouter(StatusSource source) {
+        this.source = source;
+    }
+
+    Optional<Command> at(String path) {
+        Command command = switch (path) {
+            case "/status" -> _ -> HealthCommands.status(diagnose());
+            case "/doctor" -> _ -> HealthCommands.doctor(diagnose());
+            case "/version" -> query -> HealthCommands.version(source.cached(), query.get("client"));
+            case "/services" ->
+                query ->
+                        ListCommands.services(diagnose(), query.get("namespace"), query.get("pool"), query.get("node"));
+            case "/nodes" -> _ -> ListCommands.nodes(diagnose());
+            case "/pools" -> _ -> ListCommands.pools(diagnose());
+            case "/history" -> query -> ListCommands.history(diagnose(), query.get("namespace"));
+            case "/who" -> this::who;
+            case "/why" -> this::why;
+            case "/story" -> query -> query.has("node") ? DetailsCommands.node(diagnose(), query.node()) : why(query);
+            case "/what-if" -> this::whatIf;
+            case "/move" -> this::move;
+            case "/spread" ->
+                query -> PlanCommands.spread(
+                        source.diagnose(ServiceInfo::isLocal), query.get("namespace"), query.is("format", "plan"));
+            default -> null;
+        };
+        return Optional.ofNullable(command);
+    }
+
+    private Diagnosis diagnose() throws InterruptedException {
+        return source.diagnose(_ -> false);
+    }
+
+    /** The first Service of a shared IP decides for all of them, so their endpoints are needed too. */
+    private Diagnosis diagnose(ServiceKey key) throws InterruptedException {
+        return source.diagnose(service -> service.key().equals(key) || (service.sharesIp() && service.isLocal()));
+    }
+
+    private Response who(Query query) throws RequestException, InterruptedException {
+        IpAddress ip = query.address();
+        return DetailsCommands.who(diagnose(), ip);
+    }
+
+    private Response why(Query query) throws RequestException, InterruptedException {
+        ServiceKey key = query.has("address")
+                ? DetailsCommands.requireServiceWith(source.cached(), query.address())
+                : query.service();
+        Optional<UnmanagedService> unmanaged = source.unmanaged(key);
+        if (unmanaged.isPresent()) {
+            return DetailsCommands.whyIgnored(source.cached(), unmanaged.get());
+        }
+        Diagnosis diagnosis = diagnose(key);
+        return DetailsCommands.why(diagnosis, key, diagnosis.service(key).isPresent() ? source.events(key) : List.of());
+    }
+
+    private Response whatIf(Query query) throws RequestException, InterruptedException {
+        String node = query.node();
+        return PlanCommands.whatIf(source.diagnose(ServiceInfo::isLocal), node);
+    }
+
+    private Response move(Query query) throws RequestException, InterruptedException {
+        ServiceKey key = query.service();
+        String node = query.node();
+        return PlanCommands.move(diagnose(key), key, node, query.is("format", "plan"));
+    }
+}

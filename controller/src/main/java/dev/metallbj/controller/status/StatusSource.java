@@ -1,0 +1,30 @@
+package dev.metallbj.controller.status;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.status.check.Diagnosis;
+import dev.metallbj.controller.status.render.Overview;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.UnmanagedService;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Provides the cluster's status to the HTTP handlers. Any thread; a call may take seconds. */
+public interface StatusSource {
+    /** Returns the page's changes since a revision, or everything if the revision is unknown. */
+    Overview overview(String revision) throws InterruptedException;
+
+    /** Diagnoses the cluster now. Reads the endpoints of the matching Services, and of those that are not announced. */
+    Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints) throws InterruptedException;
+
+    /** Returns a snapshot of the permanent caches, without starting any watch. */
+    ClusterSnapshot cached();
+
+    /** Returns the Events of a Service, newest first. */
+    List<EventInfo> events(ServiceKey service);
+
+    /** Returns the Service if it exists and this installation ignores it. */
+    Optional<UnmanagedService> unmanaged(ServiceKey service);
+}

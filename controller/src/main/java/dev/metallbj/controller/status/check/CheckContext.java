@@ -1,0 +1,155 @@
+package dev.metallbj.controller.status.check;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.status.model.BgpModel;
+import dev.metallbj.controller.status.model.ElectionModel;
+import dev.metallbj.controller.status.model.NodeHealth;
+import dev.metallbj.controller.status.problem.Cause;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.problem.Phrases;
+import dev.metallbj.controller.status.problem.Problem;
+import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The inputs of one diagnosis, and the problems found so far. Groups causes by their ID. Not thread-safe. */
+final class CheckContext {
+    private static final int MAX_NAMED_SERVICES = 100;
+
+    final ClusterSnapshot snapshot;
+    final NodeHealth nodes;
+    final ElectionModel election;
+    final BgpModel bgp;
+    final Map<Object, Instant> observedSince = new HashMap<>();
+
+    private final Map<Object, Instant> previous;
+    private final Map<String, ProblemBuilder> builders = new HashMap<>();
+    private final Map<String, List<Cause>> bySubject = new HashMap<>();
+
+    CheckContext(ClusterSnapshot snapshot, Map<Object, Instant> previous) {
+        this.snapshot = snapshot;
+        this.previous = previous;
+        nodes = new NodeHealth(snapshot);
+        election = ElectionModel.of(snapshot, nodes);
+        bgp = new BgpModel(snapshot, nodes);
+    }
+
+    /** Records that a possibly transient condition holds now, and returns whether it has outlasted the grace period. */
+    boolean hasPersisted(Object condition) {
+        Instant since = previous.getOrDefault(condition, snapshot.time());
+        observedSince.put(condition, since);
+        return snapshot.hasElapsed(since, Diagnosis.GRACE_PERIOD);
+    }
+
+    void add(Cause cause) {
+        builder(cause);
+    }
+
+    /** Adds a cause that affects the Services which match {@code subject}; see {@link #causesFor}. */
+    void addFor(String subject, Cause cause) {
+        add(cause);
+        bySubject.computeIfAbsent(subject, _ -> new ArrayList<>(1)).add(cause);
+    }
+
+    /** Returns the causes whose subject is the Service's name, one of its IPs, or its pool and IP family. */
+    List<Cause> causesFor(ServiceInfo service) {
+        if (bySubject.isEmpty()) {
+            return List.of();
+        }
+        Stream<String> ofAddresses = service.addresses().stream()
+                .flatMap(ip ->
+                        Stream.of(ip, (ip.contains(":") ? "IPv6" : "IPv4") + " addresses of pool " + service.pool()));
+        return Stream.concat(Stream.of(service.key().toString()), ofAddresses)
+                .flatMap(subject -> bySubject.getOrDefault(subject, List.of()).stream())
+                .toList();
+    }
+
+    /** Links a Service to its causes. If the Service is down, the first cause is the reason. */
+    void link(ServiceStatus status) {
+        for (int i = 0; i < status.causes().size(); i++) {
+            builder(status.causes().get(i)).link(status, status.causes().get(i), i == 0 && status.isBlocked());
+        }
+    }
+
+    private ProblemBuilder builder(Cause cause) {
+        ProblemBuilder builder = builders.computeIfAbsent(cause.id(), _ -> new ProblemBuilder(cause));
+        builder.level = builder.level.worse(cause.level());
+        return builder;
+    }
+
+    List<Problem> problems() {
+        return builders.values().stream()
+                .map(ProblemBuilder::build)
+                .sorted(Comparator.comparing(Problem::level)
+                        .thenComparing(Problem::serviceCount)
+                        .reversed()
+                        .thenComparing(Problem::id))
+                .toList();
+    }
+
+    /** Formats a kubectl command in the controller's namespace, between backticks. */
+    String kubectl(String arguments) {
+        return "`kubectl -n " + snapshot.installation().namespace() + " " + arguments + "`";
+    }
+
+    private static final class ProblemBuilder {
+        private final List<String> services = new ArrayList<>();
+        private Cause example;
+        private Level level = Level.OK;
+        private @Nullable ServiceKey last;
+        private int affected;
+        private int blocked;
+        private boolean isPending;
+        private boolean textsDiffer;
+
+        ProblemBuilder(Cause cause) {
+            example = cause;
+        }
+
+        void link(ServiceStatus status, Cause cause, boolean isReason) {
+            if (status.service().key().equals(last)) {
+                return; // both IPs of a dual-stack Service have the same problem
+            }
+            last = status.service().key();
+            if (affected++ == 0 && isReason) {
+                example = cause;
+            }
+            textsDiffer |= !cause.text().equals(example.text());
+            blocked += isReason ? 1 : 0;
+            isPending |= isReason && status.state() == ServiceStatus.State.WAITING;
+            if (services.size() < MAX_NAMED_SERVICES) {
+                services.add(last.toString());
+            }
+        }
+
+        Problem build() {
+            String impact = blocked > 0
+                    ? Phrases.count(blocked, "Service is", "Services are") + (isPending ? " pending" : " not announced")
+                    : textsDiffer && affected > 1 ? Phrases.count(affected, "Service") + " are affected" : "";
+            String text = impact.isEmpty()
+                    ? example.text()
+                    : impact + (textsDiffer && affected > 1 ? ". For example: " : ": ") + example.text();
+            ProblemCode code = example.code();
+            return new Problem(
+                    example.id(),
+                    level,
+                    example.about(),
+                    code.title(),
+                    text,
+                    example.remedy(),
+                    code,
+                    example.value(),
+                    affected,
+                    List.copyOf(services),
+                    "troubleshooting/problems.md#" + code);
+        }
+    }
+}

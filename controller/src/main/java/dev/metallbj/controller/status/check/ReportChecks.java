@@ -1,0 +1,175 @@
+package dev.metallbj.controller.status.check;
+
+import dev.metallbj.controller.status.model.NodeHealth;
+import dev.metallbj.controller.status.problem.Cause;
+import dev.metallbj.controller.status.problem.Check;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.problem.ObjectName;
+import dev.metallbj.controller.status.problem.Phrases;
+import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Turns the problems that speakers report into causes. Reports of the same kind and subject are merged. */
+final class ReportChecks {
+    /** These are expected while the peer is down or restarting, which has its own problem. */
+    private static final Set<ProblemCode> ABOUT_PEER = Set.of(
+            ProblemCode.GOSSIP_PEER_SILENT,
+            ProblemCode.GOSSIP_UDP_BLOCKED,
+            ProblemCode.GOSSIP_TCP_BLOCKED,
+            ProblemCode.GOSSIP_BLOCKED);
+
+    /** The subject of these is a Service or its IP, so hundreds of them can have one cause. */
+    private static final Set<ProblemCode> PER_SERVICE =
+            Set.of(ProblemCode.ADDRESS_CONFLICT, ProblemCode.DUPLICATE_ANSWER, ProblemCode.ANNOUNCED_OUTSIDE_SUBNET);
+
+    /** By then, a speaker that does not become ready has reported why. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final Pattern CLAIM = Pattern.compile("MAC (\\S+) on interface ([^)]+)\\)");
+
+    private final CheckContext context;
+    private final Map<String, List<String>> servicesByIp = new HashMap<>();
+
+    private ReportChecks(CheckContext context) {
+        this.context = context;
+    }
+
+    static void run(CheckContext context) {
+        new ReportChecks(context).run();
+    }
+
+    private void run() {
+        // By kind, subject and reporting node.
+        Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
+        context.snapshot.reports().forEach((node, report) -> {
+            for (NodeProblem problem : isCurrent(node) ? report.problems() : List.<NodeProblem>of()) {
+                if (!isSymptom(problem, node, report)) {
+                    kinds.computeIfAbsent(problem.kind(), _ -> new LinkedHashMap<>())
+                            .computeIfAbsent(problem.subject(), _ -> new TreeMap<>())
+                            .put(node, problem);
+                }
+            }
+        });
+        kinds.forEach((kind, subjects) -> {
+            ProblemCode code = ProblemCode.ofReportedKind(kind);
+            boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
+            subjects.forEach((subject, byNode) -> {
+                NodeProblem first = byNode.firstEntry().getValue();
+                String id =
+                        isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
+                context.addFor(
+                        subject,
+                        new Cause(
+                                id,
+                                code,
+                                first.isError() ? Level.ERROR : Level.WARNING,
+                                about(code, subject, byNode.keySet()),
+                                subject,
+                                text(code, first, byNode.keySet()),
+                                first.remedy()));
+            });
+        });
+    }
+
+    /** The report of a stopped speaker may be out of date. */
+    private boolean isCurrent(String node) {
+        SpeakerInfo speaker = context.snapshot.speakers().get(node);
+        return speaker != null
+                && (speaker.isReady()
+                        || (context.nodes.state(node) != NodeHealth.State.DOWN
+                                && speaker.waitingReason().isEmpty()
+                                && context.snapshot.hasElapsed(speaker.since(), STARTUP_TIMEOUT)));
+    }
+
+    private boolean isSymptom(NodeProblem problem, String reporter, SpeakerReport report) {
+        ProblemCode code = ProblemCode.ofReportedKind(problem.kind());
+        if (code == ProblemCode.FRAMES_BLOCKED) {
+            // The anti-spoofing check is acknowledged over UDP.
+            return report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"));
+        }
+        String peer = problem.subject();
+        if (!ABOUT_PEER.contains(code) || !context.snapshot.nodes().containsKey(peer)) {
+            return false;
+        }
+        boolean isReporterIsolated = !context.nodes.reportedDeadBy(reporter).isEmpty()
+                && context.nodes.reportedDeadBy(peer).isEmpty();
+        return isReporterIsolated || context.nodes.state(peer) != NodeHealth.State.RUNNING;
+    }
+
+    private ObjectName about(ProblemCode code, String subject, Set<String> nodes) {
+        if (subject.matches("BGPPeer \\S+")) {
+            return ObjectName.peer(subject.substring("BGPPeer ".length()));
+        }
+        if (code.check() == Check.GOSSIP
+                && (nodes.size() > 1 || code == ProblemCode.GOSSIP_BLOCKED)
+                && context.snapshot.nodes().containsKey(subject)) {
+            return ObjectName.node(subject);
+        }
+        return nodes.size() == 1 ? ObjectName.node(nodes.iterator().next()) : ObjectName.CLUSTER;
+    }
+
+    private String text(ProblemCode code, NodeProblem problem, Set<String> nodes) {
+        String subject = problem.subject();
+        String where = Phrases.and(nodes);
+        Matcher claim = CLAIM.matcher(problem.text());
+        return switch (code) {
+            case ADDRESS_CONFLICT ->
+                "IP conflict: " + withServices(subject) + " is also used by "
+                        + (claim.find()
+                                ? "MAC " + claim.group(1) + ", seen on " + where + "/" + claim.group(2)
+                                : "another host, seen on " + where);
+            case GOSSIP_BLOCKED -> {
+                Set<String> reporters = new TreeSet<>(nodes);
+                reporters.addAll(context.nodes.reportedDeadBy(subject));
+                yield "Gossip is blocked: " + context.nodes.describeUnreachable(subject, reporters) + ", although "
+                        + subject + " still replies for its IPs";
+            }
+            case GOSSIP_UDP_BLOCKED, GOSSIP_TCP_BLOCKED ->
+                (code == ProblemCode.GOSSIP_UDP_BLOCKED ? "UDP " : "TCP ") + context.nodes.gossipPort()
+                        + " is blocked between " + subject + " and " + where;
+            case DUPLICATE_ANSWER ->
+                code.title() + ": " + withServices(subject) + ", seen on " + where + details(problem);
+            default ->
+                (code == ProblemCode.NODE_PROBLEM ? problem.kind() : code.title()) + " on " + where
+                        + (problem.text().contains(subject) ? "" : " (" + subject + ")") + details(problem);
+        };
+    }
+
+    private static String details(NodeProblem problem) {
+        return problem.text().isEmpty() ? "" : ": " + problem.text();
+    }
+
+    /** A speaker reports the IP, but users search for the Service. */
+    private String withServices(String ip) {
+        if (servicesByIp.isEmpty()) {
+            Set<String> subjects = context.snapshot.reports().values().stream()
+                    .flatMap(report -> report.problems().stream())
+                    .map(NodeProblem::subject)
+                    .collect(Collectors.toSet());
+            for (ServiceInfo service : context.snapshot.services()) {
+                service.addresses().stream()
+                        .filter(subjects::contains)
+                        .forEach(address -> servicesByIp
+                                .computeIfAbsent(address, _ -> new ArrayList<>())
+                                .add(service.key().toString()));
+            }
+        }
+        List<String> services = servicesByIp.get(ip);
+        return services == null ? ip : ip + " (" + Phrases.list(services) + ")";
+    }
+}

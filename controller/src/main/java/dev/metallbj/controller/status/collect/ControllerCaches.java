@@ -1,0 +1,21 @@
+package dev.metallbj.controller.status.collect;
+
+import dev.metallbj.controller.home.ImageProcessors;
+import dev.metallbj.controller.home.SpeakerWatch;
+import dev.metallbj.controller.pool.ConfigSource;
+import dev.metallbj.controller.service.NodeAddresses;
+import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.runtime.http.Health;
+import dev.metallbj.runtime.kubernetes.model.Service;
+
+/** The controller's permanent caches, and the settings that describe the installation. */
+public record ControllerCaches(
+        String namespace,
+        String version,
+        String loadBalancerClass,
+        ImageProcessors architectures,
+        ServiceReconciler services,
+        NodeAddresses nodes,
+        SpeakerWatch speakers,
+        ConfigSource<Service> pools,
+        Health health) {}

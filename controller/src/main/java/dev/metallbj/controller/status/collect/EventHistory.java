@@ -1,0 +1,44 @@
+package dev.metallbj.controller.status.collect;
+
+import dev.metallbj.controller.status.snapshot.EventInfo;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Keeps the most recent Events, in time order. When an Event is repeated or expires, its earlier occurrences stay in the
+ * history. Any thread.
+ */
+final class EventHistory implements ResourceFeed.Sink<EventObject> {
+    /** A failover can cause thousands of similar Events. */
+    private static final int MAX_EVENTS = 1_000;
+
+    private record Occurrence(Instant time, String key) {}
+
+    private final TreeMap<Occurrence, EventInfo> events =
+            new TreeMap<>(Comparator.comparing(Occurrence::time).thenComparing(Occurrence::key));
+
+    @Override
+    public void restart() {}
+
+    @Override
+    public synchronized void put(EventObject event) {
+        // Every node emits this Event for every Service, which would displace the moves.
+        if (!event.isBgpAdvertisement()) {
+            EventInfo info = event.info();
+            events.put(new Occurrence(info.time(), event.key()), info);
+            if (events.size() > MAX_EVENTS) {
+                events.pollFirstEntry();
+            }
+        }
+    }
+
+    @Override
+    public void remove(EventObject event) {}
+
+    /** Returns the Events, newest first. */
+    synchronized List<EventInfo> all() {
+        return List.copyOf(events.descendingMap().values());
+    }
+}

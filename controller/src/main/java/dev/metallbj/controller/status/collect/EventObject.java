@@ -1,0 +1,135 @@
+package dev.metallbj.controller.status.collect;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.runtime.kubernetes.Times;
+import dev.metallbj.runtime.kubernetes.model.BriefObject;
+import dev.metallbj.runtime.report.Move;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The needed fields of an Event. Only Jackson calls the setters. */
+@Group("")
+@Version("v1")
+@Kind("Event")
+@Plural("events")
+@JsonDeserialize(using = JsonDeserializer.None.class)
+@JsonIgnoreProperties(ignoreUnknown = true)
+final class EventObject extends BriefObject implements Namespaced {
+    /** The reason and the message of this Event are the same as MetalLB's, and do not change. */
+    private static final String ASSIGNED = "nodeAssigned";
+
+    private static final Pattern NODE = Pattern.compile("announcing from node \"([^\"]+)\"");
+
+    private static final InvolvedObject NOTHING = new InvolvedObject("", "", "");
+
+    private Map<String, String> annotations = Map.of();
+    private InvolvedObject about = NOTHING;
+    private boolean isFromMetallb;
+    private String type = "";
+    private String reason = "";
+    private String message = "";
+    private Instant time = Instant.EPOCH;
+
+    /** {@code source}. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Source(@Nullable String component) {}
+
+    /** {@code involvedObject}. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record InvolvedObject(
+            @Nullable String kind,
+            @Nullable String namespace,
+            @Nullable String name) {
+        private String fullName() {
+            String own = Objects.requireNonNullElse(name, "");
+            return namespace == null || namespace.isEmpty() ? own : namespace + "/" + own;
+        }
+    }
+
+    @Override
+    public void setMetadata(ObjectMeta metadata) {
+        super.setMetadata(metadata);
+        annotations = Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
+        updateTime(metadata.getCreationTimestamp());
+    }
+
+    void setInvolvedObject(InvolvedObject involvedObject) {
+        about = involvedObject;
+    }
+
+    void setSource(@Nullable Source source) {
+        isFromMetallb = source != null && source.component != null && source.component.startsWith("metallb-");
+    }
+
+    void setType(@Nullable String type) {
+        this.type = Objects.requireNonNullElse(type, "").intern();
+    }
+
+    void setReason(@Nullable String reason) {
+        this.reason = Objects.requireNonNullElse(reason, "").intern();
+    }
+
+    void setMessage(@Nullable String message) {
+        this.message = Objects.requireNonNullElse(message, "");
+    }
+
+    void setLastTimestamp(@Nullable String lastTimestamp) {
+        updateTime(lastTimestamp);
+    }
+
+    private void updateTime(@Nullable String text) {
+        Instant other = Times.parse(text);
+        time = other.isAfter(time) ? other : time;
+    }
+
+    /** Returns whether the controller or a speaker emitted the Event. */
+    boolean isFromMetallb() {
+        return isFromMetallb;
+    }
+
+    /** Returns whether the Event reports a BGP advertisement, which is not a move. */
+    boolean isBgpAdvertisement() {
+        return reason.equals(ASSIGNED) && message.contains("protocol \"bgp\"");
+    }
+
+    EventInfo info() {
+        return new EventInfo(
+                time,
+                type.equals("Warning"),
+                Objects.requireNonNullElse(about.kind, "").intern(),
+                about.fullName(),
+                reason,
+                message,
+                move());
+    }
+
+    private Optional<EventInfo.NodeChange> move() {
+        Matcher node = NODE.matcher(message);
+        if (!reason.equals(ASSIGNED) || isBgpAdvertisement() || !node.find()) {
+            return Optional.empty();
+        }
+        String to = node.group(1).intern();
+        return Optional.of(Move.of(annotations)
+                .map(move -> new EventInfo.NodeChange(
+                        move.from().orElse("").intern(),
+                        to,
+                        move.cause().name().toLowerCase(Locale.ROOT),
+                        move.silent().toMillis()))
+                .orElseGet(() -> new EventInfo.NodeChange("", to, "", 0)));
+    }
+}

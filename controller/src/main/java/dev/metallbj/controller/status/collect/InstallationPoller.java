@@ -1,0 +1,113 @@
+package dev.metallbj.controller.status.collect;
+
+import dev.metallbj.controller.certificate.AuthorityCheck;
+import dev.metallbj.controller.rival.ControllerSearch;
+import dev.metallbj.controller.rival.OtherControllers;
+import dev.metallbj.controller.status.snapshot.DataGap;
+import dev.metallbj.controller.status.snapshot.OnDemandState.DaemonSetInfo;
+import dev.metallbj.controller.status.snapshot.OnDemandState.Polled;
+import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.thread.WorkThreads;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Polls the speaker DaemonSet, conflicting controllers and the webhook's CA bundle. A fact that cannot be read keeps its
+ * last value, and is reported as a gap. Any thread.
+ */
+public final class InstallationPoller implements AutoCloseable {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private final KubernetesClient client;
+    private final String namespace;
+    private final ControllerSearch controllers;
+    private final Optional<AuthorityCheck> webhookCa;
+    private final CountDownLatch polled = new CountDownLatch(1);
+    private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("status-poller");
+    private volatile Polled latest = new Polled(
+            Optional.empty(), Map.of(), Optional.empty(), List.of(new DataGap(DataGap.Topic.INSTALLATION, "")));
+
+    /** @param webhookCa empty if this controller does not manage the webhook's certificate */
+    public InstallationPoller(KubernetesClient client, OtherControllers.Own own, Optional<AuthorityCheck> webhookCa) {
+        this.client = client;
+        this.namespace = own.namespace();
+        this.controllers = new ControllerSearch(client, own);
+        this.webhookCa = webhookCa;
+    }
+
+    void start(Runnable onChange) {
+        var _ = thread.scheduleWithFixedDelay(() -> poll(onChange), 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    Polled latest() {
+        return latest;
+    }
+
+    void awaitFirstPoll(long timeoutNanos) throws InterruptedException {
+        var _ = polled.await(timeoutNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void poll(Runnable onChange) {
+        Polled previous = latest;
+        List<DataGap> gaps = new ArrayList<>();
+        latest = new Polled(
+                read(this::daemonSet, previous.daemonSet(), "list daemonsets", gaps),
+                read(this::otherControllers, previous.otherControllers(), "list pods and deployments", gaps),
+                read(
+                        () -> webhookCa.flatMap(check -> check.problem(Instant.now())),
+                        previous.webhookError(),
+                        "get validatingwebhookconfigurations and secrets",
+                        gaps),
+                gaps);
+        polled.countDown();
+        if (!latest.equals(previous)) {
+            onChange.run();
+        }
+    }
+
+    private <T> T read(Supplier<T> request, T previous, String permission, List<DataGap> gaps) {
+        try {
+            return request.get();
+        } catch (KubernetesClientException e) {
+            boolean isDenied = Failure.of(e) == Failure.FORBIDDEN;
+            gaps.add(new DataGap(
+                    DataGap.Topic.INSTALLATION,
+                    isDenied ? permission + " in the namespace \"" + namespace + "\"" : ""));
+            return previous;
+        }
+    }
+
+    private Optional<DaemonSetInfo> daemonSet() {
+        return client
+                .resources(DaemonSetObject.class)
+                .inNamespace(namespace)
+                .withLabelSelector("app.kubernetes.io/component=speaker")
+                .list()
+                .getItems()
+                .stream()
+                .findFirst()
+                .map(DaemonSetObject::info);
+    }
+
+    private Map<String, String> otherControllers() {
+        Map<String, String> found = new TreeMap<>();
+        controllers.find().forEach(other -> found.put(other.name(), other.message()));
+        return found;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,242 @@
+package dev.metallbj.controller.status.collect;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.home.choice.Announcers;
+import dev.metallbj.controller.service.ServiceAnnotations;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.Installation;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.status.snapshot.OnDemandState;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.controller.status.snapshot.UnmanagedService;
+import dev.metallbj.crd.ConfigurationState;
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.runtime.kubernetes.Times;
+import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServicePort;
+import dev.metallbj.runtime.report.ConfigurationReport.Component;
+import dev.metallbj.runtime.report.ElectionReport;
+import dev.metallbj.runtime.report.NodeReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Builds snapshots from the controller's permanent caches. It makes no API request and keeps no copy. Any thread. */
+public final class SnapshotCollector {
+    private final ControllerCaches caches;
+    private final AtomicLong serviceChanges = new AtomicLong();
+
+    public SnapshotCollector(ControllerCaches caches) {
+        this.caches = caches;
+        caches.services().follow(_ -> serviceChanges.incrementAndGet());
+    }
+
+    /** Returns a number that stays the same until a cache changes. */
+    public long version() {
+        return serviceChanges.get()
+                + caches.pools().changes()
+                + caches.nodes().changes()
+                + caches.speakers().changes()
+                + caches.speakers().states().changes()
+                + caches.health().missing().hashCode();
+    }
+
+    /** Takes a snapshot. {@code onDemand} returns the watched state, given the pools in effect. */
+    public ClusterSnapshot collect(Function<List<Pool>, OnDemandState> onDemand) {
+        Optional<Announcers> announcers = caches.speakers().announcers();
+        List<Pool> pools = caches.pools().inForce().map(Config::pools).orElse(List.of());
+        Config config =
+                new Config(pools, announcers.map(Announcers::advertisements).orElse(List.of()));
+        Map<String, NodeInfo> nodes = nodes();
+        Installation installation = new Installation(
+                caches.version(),
+                caches.namespace(),
+                caches.loadBalancerClass(),
+                caches.pools().labelsOf(caches.namespace()),
+                caches.architectures(),
+                caches.health().missing(),
+                caches.pools().error());
+        return new ClusterSnapshot(
+                Instant.now(),
+                installation,
+                nodes,
+                speakers(),
+                reports(nodes.keySet()),
+                config,
+                usage(),
+                services(config),
+                announcers,
+                onDemand.apply(pools),
+                Map.of());
+    }
+
+    /** Returns the Service if it exists and this installation ignores it. */
+    public Optional<UnmanagedService> unmanaged(ServiceKey key) {
+        return caches.services()
+                .service(key)
+                .filter(service -> !isManaged(service))
+                .map(service -> new UnmanagedService(
+                        key, service.getSpec().type(), service.getSpec().loadBalancerClass()));
+    }
+
+    private Map<String, NodeInfo> nodes() {
+        Map<String, NodeInfo> nodes = new TreeMap<>();
+        caches.nodes().forEach(node -> {
+            String name = node.getMetadata().getName();
+            NodeView view = new NodeView(
+                    name,
+                    Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of()),
+                    node.isTrue("NetworkUnavailable"),
+                    node.getSpec().unschedulable(),
+                    node.ownAddresses());
+            List<IpAddress> addresses = node.getStatus().addresses().stream()
+                    .flatMap(entry -> IpAddress.tryParse(entry.address()).stream())
+                    .toList();
+            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses));
+        });
+        return nodes;
+    }
+
+    /** A node may have two Pods during a rolling update. The ready one counts. */
+    private Map<String, SpeakerInfo> speakers() {
+        Map<String, SpeakerInfo> speakers = new TreeMap<>();
+        caches.speakers().forEachPod(pod -> speakers.merge(pod.node(), pod, (a, b) -> a.isReady() ? a : b));
+        return speakers;
+    }
+
+    private Map<String, SpeakerReport> reports(Set<String> nodes) {
+        Map<String, SpeakerReport> reports = new TreeMap<>();
+        for (String node : nodes) {
+            caches.speakers()
+                    .states()
+                    .get(caches.namespace() + "/" + Component.speaker(node).name())
+                    .map(ConfigurationState::getStatus)
+                    .ifPresent(status -> reports.put(node, report(status)));
+        }
+        return reports;
+    }
+
+    private static SpeakerReport report(ConfigurationState.Status status) {
+        NodeReport report = NodeReport.of(status);
+        return new SpeakerReport(
+                report.version(),
+                status.result() == ConfigurationState.Result.INVALID ? status.errorSummary() : "",
+                report.links().stream()
+                        .map(link -> new SpeakerReport.Link(link.name(), link.mac(), link.up()))
+                        .toList(),
+                report.problems().stream()
+                        .filter(problem -> problem.severity() != NodeReport.Severity.HINT)
+                        .map(problem -> new SpeakerReport.NodeProblem(
+                                problem.severity() == NodeReport.Severity.ERROR,
+                                problem.kind(),
+                                problem.subject(),
+                                problem.text(),
+                                problem.remedy()))
+                        .toList(),
+                report.election().map(SnapshotCollector::settings),
+                report.election().map(ElectionReport::deadPeers).orElse(Map.of()));
+    }
+
+    private static SpeakerReport.Settings settings(ElectionReport report) {
+        List<NodeReach.Place> places = report.interfaces().stream()
+                .map(link -> new NodeReach.Place(link.name(), link.families(), link.networks()))
+                .toList();
+        return new SpeakerReport.Settings(
+                report.ruleSet(),
+                report.ignoreExcludeLabel(),
+                report.gossipPort(),
+                new NodeReach(report.starting(), report.complete(), places));
+    }
+
+    private Map<String, PoolUsage> usage() {
+        Map<String, PoolUsage> usage = new HashMap<>();
+        for (IPAddressPool pool : caches.pools().seen()) {
+            IPAddressPool.Status status = pool.getStatus();
+            if (status != null) {
+                usage.put(
+                        pool.getMetadata().getName(),
+                        new PoolUsage(
+                                orZero(status.assignedIPv4()),
+                                orZero(status.availableIPv4()),
+                                orZero(status.assignedIPv6()),
+                                orZero(status.availableIPv6())));
+            }
+        }
+        return usage;
+    }
+
+    private static long orZero(@Nullable Long value) {
+        return value == null ? 0 : value;
+    }
+
+    private boolean isManaged(Service service) {
+        return service.getSpec().type().equals("LoadBalancer")
+                && service.getSpec().loadBalancerClass().equals(caches.loadBalancerClass());
+    }
+
+    private List<ServiceInfo> services(Config config) {
+        // Thousands of Services have the same ports, and share one list.
+        Map<List<ServicePort>, List<String>> ports = new HashMap<>();
+        return caches.services().services().stream()
+                .filter(this::isManaged)
+                .map(service -> service(
+                        service, config, ports.computeIfAbsent(service.getSpec().ports(), SnapshotCollector::format)))
+                .sorted(Comparator.comparing(ServiceInfo::key))
+                .toList();
+    }
+
+    private static List<String> format(List<ServicePort> ports) {
+        return ports.stream().map(port -> port.port() + "/" + port.protocol()).toList();
+    }
+
+    private static ServiceInfo service(Service service, Config config, List<String> ports) {
+        List<String> addresses = new ArrayList<>(2);
+        for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
+            if (!entry.ip().isEmpty()) {
+                addresses.add(entry.ip());
+            }
+        }
+        ServiceAnnotations annotations = ServiceAnnotations.of(service.annotations());
+        Optional<Pool> pool = addresses.isEmpty()
+                ? Optional.empty()
+                : IpAddress.tryParse(addresses.getFirst()).flatMap(config::poolOf);
+        return new ServiceInfo(
+                new ServiceKey(service.namespace(), service.name()),
+                service.created(),
+                service.labels(),
+                List.copyOf(addresses),
+                pool.map(Pool::name).or(annotations::allocatedFrom).orElse(""),
+                ports,
+                service.home(),
+                service.getSpec().externalTrafficPolicy().equals("Local"),
+                !annotations.allowSharedIp().isEmpty(),
+                annotations.unknown(),
+                service.getStatus()
+                        .assigned()
+                        .filter(condition -> !condition.reason().equals("Assigned"))
+                        .map(condition -> new ServiceInfo.Shortfall(
+                                condition.reason(),
+                                condition.message(),
+                                Times.parse(condition.lastTransitionTime()),
+                                annotations.addressPool())));
+    }
+}

@@ -1,0 +1,173 @@
+package dev.metallbj.controller.status.model;
+
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.controller.status.snapshot.BgpState;
+import dev.metallbj.controller.status.snapshot.BgpState.Route;
+import dev.metallbj.controller.status.snapshot.BgpState.Session;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.status.snapshot.DataGap;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.NodeView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Decides which BGP routes reach a router. The sessions and routes of a speaker that is not running do not count. */
+public final class BgpModel {
+    /** The reasons why a node's route does not reach a router, in the order in which a speaker checks them. */
+    public enum Obstacle {
+        NOT_SELECTED(
+                "no BGPAdvertisement selects both the node and the Service",
+                "change nodeSelectors or serviceSelectors of the pool's BGPAdvertisements"),
+        NO_SPEAKER("the node has no live speaker", "restore the node and its speaker"),
+        NO_NETWORK("the node has the condition NetworkUnavailable", "repair the node's network plugin"),
+        EXCLUDED(
+                "the node has the label " + NodeView.EXCLUDE_LABEL,
+                "remove the label, or set the chart value speaker.ignoreExcludeLB=true"),
+        NO_ENDPOINT(
+                "externalTrafficPolicy is Local and the node has no ready endpoint",
+                "run a Pod on a node that advertises the pool"),
+        NO_PEER(
+                "the node has no session with a peer of the BGPAdvertisement",
+                "create a BGPPeer that selects the node, or change spec.peers of the BGPAdvertisement"),
+        NOT_REPORTED(
+                "the speaker reports no route",
+                "check that the sessions carry the IP's address family, and check the speaker's log"),
+        SESSIONS_DOWN("the node's sessions are down", "correct the BGPPeer or the router");
+
+        private final String text;
+        private final String remedy;
+
+        Obstacle(String text, String remedy) {
+            this.text = text;
+            this.remedy = remedy;
+        }
+
+        public String text() {
+            return text;
+        }
+
+        public String remedy() {
+            return remedy;
+        }
+    }
+
+    private final ClusterSnapshot snapshot;
+    private final BgpState bgp;
+    private final NodeHealth health;
+    private final boolean ignoresExcludeLabel;
+    private final Map<String, List<Session>> byPeer = new TreeMap<>();
+
+    /** Thousands of Services have equal routes, which are filtered once. */
+    private final Map<List<Route>, List<Route>> sent = new HashMap<>();
+
+    public BgpModel(ClusterSnapshot snapshot, NodeHealth health) {
+        this.snapshot = snapshot;
+        this.bgp = snapshot.onDemand().bgp();
+        this.health = health;
+        ignoresExcludeLabel = health.ignoresExcludeLabel();
+        bgp.peers().keySet().forEach(peer -> byPeer.put(peer, new ArrayList<>()));
+        sessions()
+                .forEach(session -> byPeer.computeIfAbsent(session.peer(), _ -> new ArrayList<>())
+                        .add(session));
+    }
+
+    /** Returns all sessions, sorted by node and peer. */
+    public List<Session> sessions() {
+        return bgp.sessions().keySet().stream()
+                .sorted()
+                .flatMap(node -> sessions(node).stream())
+                .toList();
+    }
+
+    public List<Session> sessions(String node) {
+        return health.hasLiveSpeaker(node) ? bgp.sessions().getOrDefault(node, List.of()) : List.of();
+    }
+
+    /** Returns the sessions of each BGPPeer, sorted by name, including peers that have none. */
+    public Map<String, List<Session>> sessionsByPeer() {
+        return byPeer;
+    }
+
+    /** Returns the routes that reach a router, each with only those peers. A session is up unless it is reported down. */
+    public List<Route> sentRoutes(ServiceInfo service) {
+        return sent.computeIfAbsent(
+                bgp.routes().getOrDefault(service.key(), List.of()),
+                routes -> routes.stream()
+                        .filter(route -> health.hasLiveSpeaker(route.node()))
+                        .map(route -> new Route(
+                                route.node(),
+                                route.peers().stream()
+                                        .filter(peer -> !isDown(route.node(), peer))
+                                        .toList()))
+                        .filter(route -> !route.peers().isEmpty())
+                        .toList());
+    }
+
+    private boolean isDown(String node, String peer) {
+        return sessions(node).stream().anyMatch(session -> session.peer().equals(peer) && !session.isUp());
+    }
+
+    /** Returns the peers that the Service's routes are for, if none of those routes reaches a router. */
+    public List<String> unreachablePeers(ServiceInfo service) {
+        List<Route> routes = bgp.routes().get(service.key());
+        return routes == null || !sentRoutes(service).isEmpty()
+                ? List.of()
+                : routes.stream()
+                        .filter(route -> health.hasLiveSpeaker(route.node()))
+                        .flatMap(route -> route.peers().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    /** Returns whether a BGPAdvertisement selects the Service's pool and no L2Advertisement selects the Service. */
+    public boolean isOnlyProtocol(ServiceInfo service) {
+        return !bgp.advertisementsOf(service.pool()).isEmpty()
+                && snapshot.config().advertisementsOf(service.pool()).stream()
+                        .noneMatch(advertisement -> advertisement.selectsService(service.labels()));
+    }
+
+    /** Returns the BGPAdvertisements that select the Service and its pool. */
+    public List<Advertisement> advertisements(ServiceInfo service) {
+        return bgp.advertisementsOf(service.pool()).stream()
+                .filter(advertisement -> LabelSelector.anyOrNone(advertisement.serviceSelectors(), service.labels()))
+                .toList();
+    }
+
+    /** Explains a node that is not among the {@link #sentRoutes}. */
+    public Obstacle obstacle(ServiceInfo service, NodeInfo node) {
+        List<Advertisement> selecting = advertisements(service).stream()
+                .filter(advertisement -> LabelSelector.anyOrNone(
+                        advertisement.nodeSelectors(), node.view().labels()))
+                .toList();
+        Endpoints endpoints = snapshot.endpoints().get(service.key());
+        if (selecting.isEmpty()) {
+            return Obstacle.NOT_SELECTED;
+        }
+        if (!health.hasLiveSpeaker(node.name())) {
+            return Obstacle.NO_SPEAKER;
+        }
+        if (bgp.routes().getOrDefault(service.key(), List.of()).stream()
+                .anyMatch(route -> route.node().equals(node.name()))) {
+            return Obstacle.SESSIONS_DOWN;
+        }
+        if (node.view().networkUnavailable()) {
+            return Obstacle.NO_NETWORK;
+        }
+        if (node.view().isExcludedByLabel() && !ignoresExcludeLabel) {
+            return Obstacle.EXCLUDED;
+        }
+        if (service.isLocal() && endpoints != null && !endpoints.servingNodes().contains(node.name())) {
+            return Obstacle.NO_ENDPOINT;
+        }
+        boolean hasPeer = sessions(node.name()).stream()
+                .anyMatch(session -> selecting.stream().anyMatch(advertisement -> advertisement.isFor(session.peer())));
+        return hasPeer || !snapshot.onDemand().knows(DataGap.Topic.BGP) ? Obstacle.NOT_REPORTED : Obstacle.NO_PEER;
+    }
+}

@@ -1,0 +1,201 @@
+package dev.metallbj.controller.status.model;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.Settings;
+import dev.metallbj.election.Decision;
+import dev.metallbj.election.Election;
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeOrder;
+import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.Placement;
+import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.election.RuleSet;
+import dev.metallbj.election.ServiceView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs the speakers' election code on a snapshot, with the settings that the speakers report. */
+public final class ElectionModel {
+    /** Stands for endpoints that were not read: some endpoint serves, on an unknown node. */
+    private static final Endpoints UNREAD = new Endpoints(true, Set.of());
+
+    /** The rule set of the last release whose speakers did not report their settings. */
+    private static final int UNREPORTED_RULE_SET = 3;
+
+    private final ClusterSnapshot snapshot;
+    private final NodeHealth health;
+    private final NodeSnapshot nodes;
+
+    /** The node whose Pods are assumed to be gone, or an empty string. */
+    private final String evacuated;
+
+    private final Map<String, List<ServiceInfo>> bySharedIp = new HashMap<>();
+
+    private ElectionModel(ClusterSnapshot snapshot, NodeHealth health, String evacuated, boolean isDead) {
+        this.snapshot = snapshot;
+        this.health = health;
+        this.evacuated = evacuated;
+        List<NodeView> views = new ArrayList<>();
+        Set<String> members = new HashSet<>();
+        snapshot.nodes().forEach((name, node) -> {
+            NodeView view = node.view();
+            views.add(
+                    name.equals(evacuated)
+                            ? new NodeView(name, view.labels(), view.networkUnavailable(), true, view.addresses())
+                            : view);
+            if (health.hasLiveSpeaker(name) && !(isDead && name.equals(evacuated))) {
+                members.add(name);
+            }
+        });
+        nodes = withReports(views, Members.of(members), health);
+        for (ServiceInfo service : snapshot.services()) {
+            if (service.sharesIp() && !service.addresses().isEmpty()) {
+                bySharedIp
+                        .computeIfAbsent(service.addresses().getFirst(), _ -> new ArrayList<>())
+                        .add(service);
+            }
+        }
+    }
+
+    public static ElectionModel of(ClusterSnapshot snapshot, NodeHealth health) {
+        return new ElectionModel(snapshot, health, "", false);
+    }
+
+    private static NodeSnapshot withReports(List<NodeView> views, Members members, NodeHealth health) {
+        Map<String, Interfaces> up = new HashMap<>();
+        Map<String, NodeReach> reach = new HashMap<>();
+        health.runningReports().forEach((node, report) -> {
+            report.settings().ifPresent(settings -> reach.put(node, settings.reach()));
+            Optional<NodeReach> complete =
+                    report.settings().map(Settings::reach).filter(NodeReach::isWhole);
+            if (complete.isPresent() || !report.links().isEmpty()) {
+                Stream<String> names = complete.isPresent()
+                        ? complete.get().places().stream().map(NodeReach.Place::interfaceName)
+                        : report.links().stream().filter(SpeakerReport.Link::up).map(SpeakerReport.Link::name);
+                up.put(node, Interfaces.named(names.collect(Collectors.toSet())));
+            }
+        });
+        int ruleSet = health.settings().mapToInt(Settings::ruleSet).min().orElse(UNREPORTED_RULE_SET);
+        RuleSet rules = new RuleNegotiation(ruleSet).decide(0, 0, Map.of()).rules();
+        return new NodeSnapshot(views, members, health.ignoresExcludeLabel(), rules)
+                .withInterfacesUp(up)
+                .withReach(reach);
+    }
+
+    /** Returns false if no speaker reports its settings, so that the defaults are assumed. */
+    public boolean hasReportedSettings() {
+        return health.settings().findAny().isPresent();
+    }
+
+    public RuleSet rules() {
+        return nodes.rules();
+    }
+
+    /** Returns the election after this node is cordoned and its Pods, except the speaker, are evicted. */
+    public ElectionModel ifDrained(String node) {
+        return new ElectionModel(snapshot, health, node, false);
+    }
+
+    /** Returns the election after this node has failed. */
+    public ElectionModel ifDead(String node) {
+        return new ElectionModel(snapshot, health, node, true);
+    }
+
+    /** Returns the Services that have the same first IP as this one, including itself. */
+    public List<ServiceInfo> sharing(ServiceInfo service) {
+        return service.sharesIp() && !service.addresses().isEmpty()
+                ? bySharedIp.getOrDefault(service.addresses().getFirst(), List.of(service))
+                : List.of(service);
+    }
+
+    /** Elects a node. For a shared IP, the first Service that has a winner decides. */
+    public Decision decide(ServiceInfo service) {
+        return decide(service, UnaryOperator.identity());
+    }
+
+    /** Elects a node as if {@code home} were the home node of the Service's IPs. */
+    public Decision decideWithHome(ServiceInfo service, String home) {
+        return decide(service, original -> original.withHome(home));
+    }
+
+    private Decision decide(ServiceInfo service, UnaryOperator<ServiceInfo> change) {
+        for (ServiceInfo candidate : nodes.rules().firstServiceDecides() ? sharing(service) : List.of(service)) {
+            if (decideAlone(change.apply(candidate)) instanceof Decision.Announce decision) {
+                return decision;
+            }
+        }
+        return decideAlone(change.apply(service));
+    }
+
+    /** Elects a node without regard to Services that share the IP. */
+    public Decision decideAlone(ServiceInfo service) {
+        return view(service)
+                .map(view -> Election.decide(
+                        view,
+                        snapshot.config(),
+                        nodes,
+                        NodeOrder.of(view.rankingIp(), nodes.nodeNames()).whole()))
+                .orElseGet(() -> new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of()));
+    }
+
+    /** Returns the ineligible nodes, each under the first rule that excludes it. */
+    public List<Decision.Excluded> excluded(ServiceInfo service) {
+        return view(service)
+                .flatMap(view -> Placement.of(snapshot.config(), view.ips())
+                        .map(placement -> Election.excluded(view, placement, nodes)))
+                .orElse(List.of());
+    }
+
+    /** Returns the L2Advertisements that select the Service and its pool. */
+    public List<L2Advertisement> advertisements(ServiceInfo service) {
+        return snapshot.config().advertisementsOf(service.pool()).stream()
+                .filter(advertisement -> advertisement.selectsService(service.labels()))
+                .toList();
+    }
+
+    private Optional<ServiceView> view(ServiceInfo service) {
+        List<IpAddress> ips = service.ips();
+        if (ips.isEmpty()) {
+            return Optional.empty();
+        }
+        Endpoints endpoints = snapshot.endpoints().get(service.key());
+        return Optional.of(new ServiceView(
+                service.key().namespace(),
+                service.key().name(),
+                service.labels(),
+                service.isLocal() && endpoints != null
+                        ? ServiceView.TrafficPolicy.LOCAL
+                        : ServiceView.TrafficPolicy.CLUSTER,
+                service.sharesIp(),
+                ips,
+                endpoints == null
+                        ? UNREAD
+                        : new Endpoints(
+                                endpoints.anyServing(),
+                                remaining(endpoints.servingNodes()),
+                                remaining(endpoints.readyNodes())),
+                service.home().filter(home -> snapshot.nodes().containsKey(home.name()))));
+    }
+
+    private Set<String> remaining(Set<String> names) {
+        return names.contains(evacuated)
+                ? names.stream().filter(name -> !name.equals(evacuated)).collect(Collectors.toSet())
+                : names;
+    }
+}

@@ -1,0 +1,174 @@
+package dev.metallbj.controller.status.model;
+
+import dev.metallbj.controller.status.problem.Phrases;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Decides which nodes are alive. Gossip detects a failure long before Kubernetes does, so the speakers' reports win. */
+public final class NodeHealth {
+    /** A new Pod may have to pull its image. */
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
+
+    /** How long the other speakers may take to report that a restarted speaker is back. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
+
+    private static final Set<String> NORMAL_WAITING_REASONS = Set.of("", "ContainerCreating", "PodInitializing");
+
+    /** The state of a node and its speaker. */
+    public enum State {
+        RUNNING,
+        /** The speaker Pod is being replaced. The node keeps its IPs, and another speaker stands in for it. */
+        RESTARTING,
+        SPEAKER_FAILED,
+        DOWN,
+        NO_SPEAKER,
+        /** No speaker Pod is visible on any node. */
+        UNKNOWN
+    }
+
+    private final ClusterSnapshot snapshot;
+
+    /** For each node, the speakers that report it dead, and since when. */
+    private final Map<String, Map<String, Instant>> deadReports = new HashMap<>();
+
+    private final Map<String, State> states = new HashMap<>();
+    private final Map<String, SpeakerReport> runningReports = new TreeMap<>();
+    private final boolean isAnyRestarting;
+
+    public NodeHealth(ClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
+        Set<String> replying = new HashSet<>();
+        snapshot.reports().forEach((reporter, report) -> {
+            SpeakerInfo speaker = snapshot.speakers().get(reporter);
+            if (speaker != null && speaker.isReady()) {
+                report.deadPeers()
+                        .forEach((node, since) -> deadReports
+                                .computeIfAbsent(node, _ -> new TreeMap<>())
+                                .put(reporter, since));
+                report.problems().stream()
+                        .filter(problem -> problem.kind().equals("GossipBlocked"))
+                        .forEach(problem -> replying.add(problem.subject()));
+            }
+        });
+        snapshot.nodes().forEach((name, node) -> states.put(name, classify(node, replying.contains(name))));
+        snapshot.reports().forEach((node, report) -> {
+            if (state(node) == State.RUNNING) {
+                runningReports.put(node, report);
+            }
+        });
+        isAnyRestarting = states.containsValue(State.RESTARTING);
+    }
+
+    private State classify(NodeInfo node, boolean repliesToProbes) {
+        SpeakerInfo speaker = snapshot.speakers().get(node.name());
+        if (speaker == null) {
+            return snapshot.speakers().isEmpty() ? State.UNKNOWN : State.NO_SPEAKER;
+        }
+        if (speaker.isReady()) {
+            Optional<Instant> dead = deadSince(node.name());
+            boolean isBack = dead.filter(speaker.since()::isAfter).isPresent()
+                    && !snapshot.hasElapsed(speaker.since(), REPORT_DELAY);
+            return dead.isPresent() && !isBack && !repliesToProbes ? State.DOWN : State.RUNNING;
+        }
+        if (!node.isReady()) {
+            return State.DOWN;
+        }
+        return NORMAL_WAITING_REASONS.contains(speaker.waitingReason())
+                        && !snapshot.hasElapsed(speaker.since(), RESTART_TIMEOUT)
+                ? State.RESTARTING
+                : State.SPEAKER_FAILED;
+    }
+
+    /**
+     * Returns the speakers whose report that this node is dead is credible. An isolated speaker reports all others dead,
+     * and a dead speaker's report is stale. So when two nodes disagree, the one that fewer speakers report dead wins,
+     * and after that the newer report.
+     */
+    public List<String> reportedDeadBy(String node) {
+        Map<String, Instant> reports = deadReports.getOrDefault(node, Map.of());
+        return reports.entrySet().stream()
+                .filter(report -> {
+                    Map<String, Instant> againstReporter = deadReports.getOrDefault(report.getKey(), Map.of());
+                    return againstReporter.size() < reports.size()
+                            || (againstReporter.size() == reports.size()
+                                    && !Collections.max(againstReporter.values())
+                                            .isAfter(report.getValue()));
+                })
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns when gossip declared the node dead, if it did. */
+    public Optional<Instant> deadSince(String node) {
+        return reportedDeadBy(node).stream()
+                .map(deadReports.getOrDefault(node, Map.of())::get)
+                .min(Comparator.naturalOrder());
+    }
+
+    public State state(String node) {
+        return states.getOrDefault(node, snapshot.nodes().isEmpty() ? State.UNKNOWN : State.DOWN);
+    }
+
+    /** Returns whether the node's ServiceL2Statuses can be believed. */
+    public boolean mayAnnounce(String node) {
+        return hasLiveSpeaker(node) || state(node) == State.RESTARTING;
+    }
+
+    /** Returns whether the node's speaker is running. If no Pod is visible at all, every speaker is assumed to be. */
+    public boolean hasLiveSpeaker(String node) {
+        return state(node) == State.RUNNING || state(node) == State.UNKNOWN;
+    }
+
+    public boolean isAnyRestarting() {
+        return isAnyRestarting;
+    }
+
+    /** Returns the reports of the running speakers, sorted by node. */
+    public Map<String, SpeakerReport> runningReports() {
+        return runningReports;
+    }
+
+    Stream<SpeakerReport.Settings> settings() {
+        return runningReports.values().stream().flatMap(report -> report.settings().stream());
+    }
+
+    /** Returns whether the speakers run with {@code --ignore-exclude-lb}. */
+    public boolean ignoresExcludeLabel() {
+        return settings().anyMatch(SpeakerReport.Settings::ignoreExcludeLabel);
+    }
+
+    /** Returns the gossip port for a message: its number, or the word {@code gossip} if no speaker reports it. */
+    public String gossipPort() {
+        return snapshot.reports().values().stream()
+                .flatMap(report -> report.settings().stream())
+                .map(SpeakerReport.Settings::gossipPort)
+                .filter(port -> port > 0)
+                .findFirst()
+                .map(String::valueOf)
+                .orElse("gossip");
+    }
+
+    /** Returns, for example, {@code n1 and n3 cannot reach n2 on 192.0.2.2:7946 (TCP and UDP)}. */
+    public String describeUnreachable(String node, Collection<String> reporters) {
+        String address = Optional.ofNullable(snapshot.nodes().get(node))
+                .flatMap(info -> info.view().addresses().stream().findFirst())
+                .map(ip -> ip.isV4() ? ip + ":" : "[" + ip + "]:")
+                .orElse("port ");
+        return Phrases.and(reporters) + " cannot reach " + node + " on " + address + gossipPort() + " (TCP and UDP)";
+    }
+}

@@ -1,0 +1,5 @@
+/** Models of what the speakers do: which nodes are alive, the layer 2 election, and BGP routes. Pure; one thread each. */
+@NullMarked
+package dev.metallbj.controller.status.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package dev.metallbj.controller.status.problem;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+
+/** The Kubernetes object that a problem concerns. The component names are JSON fields. */
+public record ObjectName(String kind, String name) {
+    /** The installation as a whole. */
+    public static final ObjectName CLUSTER = new ObjectName("Cluster", "");
+
+    public static ObjectName node(String name) {
+        return new ObjectName("Node", name);
+    }
+
+    public static ObjectName service(ServiceKey key) {
+        return new ObjectName("Service", key.toString());
+    }
+
+    public static ObjectName pool(String name) {
+        return new ObjectName("IPAddressPool", name);
+    }
+
+    public static ObjectName peer(String name) {
+        return new ObjectName("BGPPeer", name);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.metallbj.controller.status.problem;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats counts and lists for messages. */
+public final class Phrases {
+    private static final int MAX_NAMES = 5;
+
+    private Phrases() {}
+
+    /** Returns {@code 1 Service is} or {@code 2 Services are}, given both forms. */
+    public static String count(long count, String singular, String plural) {
+        return number(count) + " " + (count == 1 ? singular : plural);
+    }
+
+    /** Returns {@code 1 node} or {@code 2 nodes}. */
+    public static String count(long count, String noun) {
+        return count(count, noun, noun + "s");
+    }
+
+    public static String number(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    /** Returns {@code a, b and c}, sorted, or the first names and the number of the others. */
+    public static String and(Collection<String> names) {
+        List<String> sorted = names.stream().sorted().toList();
+        return sorted.size() < 2 || sorted.size() > MAX_NAMES + 1
+                ? list(sorted, sorted.size())
+                : String.join(", ", sorted.subList(0, sorted.size() - 1)) + " and " + sorted.getLast();
+    }
+
+    /** Returns {@link #and} followed by the verb form that agrees with it. */
+    public static String and(Collection<String> names, String singular, String plural) {
+        return and(names) + " " + (names.size() == 1 ? singular : plural);
+    }
+
+    /** Returns {@code a, b, c}, or the first names and the number of the others. */
+    public static String list(List<String> names) {
+        return list(names, names.size());
+    }
+
+    /** @param total the number of all names, of which {@code names} may be only the first */
+    public static String list(List<String> names, int total) {
+        return total <= MAX_NAMES + 1
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + number(total - MAX_NAMES) + " more";
+    }
+
+    /** Returns {@code Kind "a"} or {@code Kinds "a" and "b"}. */
+    public static String objects(String kind, Collection<String> names) {
+        return kind
+                + (names.size() == 1 ? " " : "s ")
+                + and(names.stream().map(name -> '"' + name + '"').toList());
+    }
+
+    /** Adds a period unless the text is empty or already ends a sentence. */
+    public static String terminate(String text) {
+        return text.isEmpty() || text.endsWith(".") || text.endsWith("?") ? text : text + ".";
+    }
+}

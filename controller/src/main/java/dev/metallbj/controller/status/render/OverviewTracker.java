@@ -1,0 +1,107 @@
+package dev.metallbj.controller.status.render;
+
+import dev.metallbj.controller.status.check.Diagnosis;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.problem.Problem;
+import dev.metallbj.controller.status.row.MoveRow;
+import dev.metallbj.controller.status.row.NodeRow;
+import dev.metallbj.controller.status.row.PeerRow;
+import dev.metallbj.controller.status.row.PoolRow;
+import dev.metallbj.controller.status.row.ServiceRow;
+import dev.metallbj.controller.status.row.Summary;
+import dev.metallbj.controller.status.row.Summary.CheckRow;
+import dev.metallbj.controller.status.row.Summary.InstallationRow;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Keeps the rows of the latest diagnosis with their revisions, so that the page loads only what changed. Not thread-safe. */
+public final class OverviewTracker {
+    /** With a 100m CPU limit, more Services in one response would exceed the page's timeout. */
+    private static final int MAX_SERVICES = 2_500;
+
+    private static final Pattern POSITIONS = Pattern.compile("([0-9]{1,18})-([0-9]{1,18})");
+
+    private final String prefix;
+    private final String reopen;
+    private final RevisionedRows<ServiceRow> services = new RevisionedRows<>(ServiceRow::name);
+    private final RevisionedRows<NodeRow> nodes = new RevisionedRows<>(NodeRow::name);
+    private final RevisionedRows<PoolRow> pools = new RevisionedRows<>(PoolRow::name);
+    private final RevisionedRows<PeerRow> peers = new RevisionedRows<>(PeerRow::name);
+    private final RevisionedRows<Problem> problems = new RevisionedRows<>(Problem::id);
+    private final RevisionedRows<MoveRow> moves =
+            new RevisionedRows<>(move -> move.time() + " " + move.service() + " " + move.to());
+    private Summary summary = new Summary(Level.UNKNOWN, "Loading");
+    private List<CheckRow> checks = List.of();
+    private InstallationRow installation = new InstallationRow("", "", "");
+
+    /** Increases with every changed row, so that a response can end after any row. */
+    private long revision;
+
+    /** @param id distinguishes these revisions from those of another controller or an earlier session */
+    public OverviewTracker(String id, String reopen) {
+        this.prefix = id + "-";
+        this.reopen = reopen;
+    }
+
+    public void update(Diagnosis diagnosis) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        revision = nodes.replace(NodeRow.all(diagnosis), revision);
+        revision = pools.replace(PoolRow.all(diagnosis), revision);
+        revision = peers.replace(PeerRow.all(diagnosis), revision);
+        revision = problems.replace(diagnosis.problems(), revision);
+        revision = moves.replace(
+                MoveRow.all(snapshot, snapshot.onDemand().events()).reversed(), revision);
+        revision = services.replace(Response.lazily(diagnosis.services(), ServiceRow::of), revision);
+        Summary newSummary = Summary.of(diagnosis);
+        List<CheckRow> newChecks = CheckRow.all(diagnosis);
+        revision += newSummary.equals(summary) && newChecks.equals(checks) ? 0 : 1;
+        summary = newSummary;
+        checks = newChecks;
+        installation = InstallationRow.of(snapshot);
+    }
+
+    /** Returns the changes since a revision, or everything if it is unknown. Many Services take several responses. */
+    public Overview since(String previous, Instant now) {
+        // A revision is "ID-SERVICES-REST". Its two positions differ while the Services arrive in parts.
+        Matcher positions = POSITIONS.matcher(previous.startsWith(prefix) ? previous.substring(prefix.length()) : "");
+        long removedAfter = positions.matches() ? Long.parseLong(positions.group(2)) : -1;
+        boolean isKnown = isKnown(removedAfter);
+        long after = isKnown ? Long.parseLong(positions.group(1)) : -1;
+        long seen = isKnown ? removedAfter : -1;
+        long last = Math.min(revision, services.limit(after, MAX_SERVICES));
+        Overview.Removed removed = isKnown
+                ? new Overview.Removed(
+                        services.removed(seen),
+                        nodes.removed(seen),
+                        pools.removed(seen),
+                        peers.removed(seen),
+                        problems.removed(seen))
+                : new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of());
+        return new Overview(
+                prefix + last + "-" + revision,
+                !isKnown,
+                now,
+                installation.version(),
+                reopen,
+                summary,
+                nodes.changed(seen, revision),
+                pools.changed(seen, revision),
+                peers.changed(seen, revision),
+                services.changed(after, last),
+                problems.changed(seen, revision),
+                moves.changed(seen, revision),
+                removed,
+                installation,
+                checks);
+    }
+
+    private boolean isKnown(long position) {
+        return position >= 0
+                && position <= revision
+                && Stream.of(services, nodes, pools, peers, problems).allMatch(rows -> rows.remembers(position));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.metallbj.controller.status.row;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.controller.status.check.Diagnosis;
+import dev.metallbj.controller.status.check.ServiceStatus;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.problem.ObjectName;
+import dev.metallbj.controller.status.problem.Problem;
+import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.snapshot.BgpState;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.election.NodeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A node.
+ *
+ * @param state {@code announces}, {@code ready} or {@code out}
+ * @param text why the node does not announce, if it cannot
+ * @param addresses the number of Service IPs that it announces
+ * @param status a more specific state, for display
+ * @param ips the node's own addresses
+ * @param problems the IDs of the problems that concern the node
+ */
+public record NodeRow(
+        String name,
+        Level level,
+        String state,
+        String text,
+        int addresses,
+        List<SpeakerReport.Link> links,
+        Optional<Speaker> speaker,
+        List<BgpState.Session> sessions,
+        String status,
+        List<String> ips,
+        List<String> problems) {
+
+    /** The node's speaker Pod. */
+    public record Speaker(String pod, String version, boolean ready) {}
+
+    /** @param level the node's level if no problem concerns it */
+    private record Condition(String status, boolean isEligible, Level level, String text) {}
+
+    /** Returns all nodes, sorted by name. */
+    public static List<NodeRow> all(Diagnosis diagnosis) {
+        IpCounter counter = new IpCounter();
+        for (ServiceStatus status : diagnosis.services()) {
+            status.routingNodes().forEach(node -> counter.add(node, status.service()));
+            if (!status.node().isEmpty() && !status.routingNodes().contains(status.node())) {
+                counter.add(status.node(), status.service());
+            }
+        }
+        return diagnosis.snapshot().nodes().values().stream()
+                .map(node -> of(diagnosis, node, counter.count(node.name())))
+                .toList();
+    }
+
+    private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        Optional<SpeakerReport> report = Optional.ofNullable(snapshot.reports().get(node.name()));
+        Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
+                .map(pod -> new Speaker(
+                        pod.pod(),
+                        report.map(SpeakerReport::version)
+                                .filter(version -> !version.isEmpty())
+                                .orElse(pod.version()),
+                        pod.isReady()));
+        List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
+        List<Problem> problems = diagnosis.problems().stream()
+                .filter(problem -> concerns(problem, node.name(), report, sessions))
+                .toList();
+        Condition condition = condition(diagnosis, node, addresses);
+        return new NodeRow(
+                node.name(),
+                condition.level.worse(Problem.worst(problems)),
+                !condition.isEligible ? "out" : addresses > 0 ? "announces" : "ready",
+                condition.text,
+                addresses,
+                snapshot.links(node.name()),
+                speaker,
+                sessions,
+                condition.status,
+                node.addresses().stream().map(IpAddress::toString).toList(),
+                Problem.ids(problems));
+    }
+
+    private static boolean concerns(
+            Problem problem, String node, Optional<SpeakerReport> report, List<BgpState.Session> sessions) {
+        return problem.about().equals(ObjectName.node(node))
+                || (problem.code() == ProblemCode.SESSION_DOWN
+                        && sessions.stream()
+                                .anyMatch(session -> !session.isUp()
+                                        && session.peer().equals(problem.about().name())))
+                || (problem.about().equals(ObjectName.CLUSTER)
+                        && report.stream()
+                                .flatMap(one -> one.problems().stream())
+                                .anyMatch(reported -> problem.id().equals(reported.kind() + "/" + reported.subject())));
+    }
+
+    private static Condition condition(Diagnosis diagnosis, NodeInfo node, int addresses) {
+        return switch (diagnosis.nodes().state(node.name())) {
+            case DOWN ->
+                node.isReady()
+                        ? new Condition("Down", false, Level.UNKNOWN, "The other speakers cannot reach it.")
+                        : new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
+            case NO_SPEAKER ->
+                new Condition("NoSpeaker", false, node.isReady() ? Level.OK : Level.UNKNOWN, "No speaker runs on it.");
+            case RESTARTING -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is restarting.");
+            case SPEAKER_FAILED -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is not ready.");
+            case UNKNOWN -> new Condition("Unknown", true, Level.UNKNOWN, "No speaker Pod is visible.");
+            case RUNNING -> runningCondition(diagnosis, node, addresses);
+        };
+    }
+
+    private static Condition runningCondition(Diagnosis diagnosis, NodeInfo node, int addresses) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        List<List<LabelSelector>> selectors = Stream.concat(
+                        snapshot.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
+                        snapshot.onDemand().bgp().advertisements().stream().map(Advertisement::nodeSelectors))
+                .toList();
+        if (!node.isReady()) {
+            return new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
+        }
+        if (node.view().networkUnavailable()) {
+            return new Condition(
+                    "NetworkUnavailable", false, Level.UNKNOWN, "It has the condition NetworkUnavailable.");
+        }
+        if (addresses > 0) {
+            return new Condition("Announcing", true, Level.OK, "");
+        }
+        if (node.view().isExcludedByLabel() && !diagnosis.nodes().ignoresExcludeLabel()) {
+            return new Condition("Excluded", false, Level.OK, "It has the label " + NodeView.EXCLUDE_LABEL + ".");
+        }
+        if (!selectors.isEmpty()
+                && selectors.stream()
+                        .noneMatch(
+                                one -> LabelSelector.anyOrNone(one, node.view().labels()))) {
+            return new Condition("NotSelected", false, Level.OK, "No advertisement selects it.");
+        }
+        return node.view().unschedulable()
+                ? new Condition("Cordoned", true, Level.OK, "It announces only the IPs that no other node can.")
+                : new Condition("Ready", true, Level.OK, "");
+    }
+}

@@ -1,0 +1,76 @@
+package dev.metallbj.controller.status.row;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.controller.status.check.ServiceStatus;
+import dev.metallbj.controller.status.problem.Cause;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.snapshot.OnDemandState;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A Service.
+ *
+ * @param name {@code namespace/name}
+ * @param node the announcing node in layer 2 mode, or an empty string
+ * @param links the interfaces on which it announces; empty means all
+ * @param routedBy the nodes whose BGP route reaches a router
+ * @param text the most important cause, if there is a problem
+ * @param problems the IDs of the problems that affect the Service
+ */
+public record ServiceRow(
+        String name,
+        Level level,
+        ServiceStatus.State state,
+        List<String> addresses,
+        String pool,
+        String node,
+        List<String> links,
+        Optional<Instant> since,
+        String home,
+        List<String> routedBy,
+        String text,
+        String remedy,
+        String status,
+        Instant created,
+        List<String> peers,
+        List<String> ports,
+        List<String> problems) {
+
+    public static ServiceRow of(ServiceStatus status) {
+        ServiceInfo service = status.service();
+        Optional<Cause> cause = status.causes().isEmpty()
+                ? Optional.empty()
+                : status.causes().stream()
+                        .filter(one -> status.isBlocked() || one.level() == status.level())
+                        .findFirst();
+        return new ServiceRow(
+                service.key().toString(),
+                status.level(),
+                status.state(),
+                service.addresses(),
+                service.pool(),
+                status.node(),
+                status.announcement().map(OnDemandState.Announcement::links).orElse(List.of()),
+                status.announcement().map(OnDemandState.Announcement::since),
+                service.home().map(HomeNode::name).orElse(""),
+                status.routingNodes(),
+                cause.map(Cause::text).orElse(""),
+                cause.map(Cause::remedy).orElse(""),
+                status.state().label(),
+                service.created(),
+                status.routes().isEmpty()
+                        ? List.of()
+                        : status.routes().stream()
+                                .flatMap(route -> route.peers().stream())
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                service.ports(),
+                cause.isEmpty()
+                        ? List.of()
+                        : status.causes().stream().map(Cause::id).distinct().toList());
+    }
+}

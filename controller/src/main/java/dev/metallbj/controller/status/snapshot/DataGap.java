@@ -1,0 +1,20 @@
+package dev.metallbj.controller.status.snapshot;
+
+/**
+ * Data that is missing from a snapshot.
+ *
+ * @param permission the RBAC permission that the controller lacks; empty if the data is still loading or has no CRD
+ */
+public record DataGap(Topic topic, String permission) {
+    /** The kind of data. */
+    public enum Topic {
+        NODES,
+        ADVERTISEMENTS,
+        SPEAKER_REPORTS,
+        ENDPOINTS,
+        ANNOUNCEMENTS,
+        BGP,
+        EVENTS,
+        INSTALLATION
+    }
+}

@@ -1,0 +1,57 @@
+package dev.metallbj.controller.status.snapshot;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The part of a snapshot that is read only while the status page or the plugin is in use.
+ *
+ * @param isWatched false if none of it was read, as for the metric
+ * @param announcements the ServiceL2Statuses of each Service; there are several during a move
+ * @param events the speakers' recent Events, newest first
+ * @param rejectedWrites the latest {@code StatusUpdateRejected} Event of each Service, by {@code namespace/name}
+ * @param gaps the data that is missing from the snapshot
+ */
+public record OnDemandState(
+        boolean isWatched,
+        Map<ServiceKey, List<Announcement>> announcements,
+        BgpState bgp,
+        List<EventInfo> events,
+        Map<String, EventInfo> rejectedWrites,
+        Polled polled,
+        List<DataGap> gaps) {
+    public static final OnDemandState NOT_WATCHED =
+            new OnDemandState(false, Map.of(), BgpState.NONE, List.of(), Map.of(), Polled.NOTHING, List.of());
+
+    /**
+     * A ServiceL2Status.
+     *
+     * @param links the interface names; empty means all interfaces
+     */
+    public record Announcement(String node, List<String> links, Instant since) {}
+
+    /**
+     * The facts that are polled, not watched.
+     *
+     * @param otherControllers a description of each conflicting controller, by name
+     * @param webhookError why the API server cannot verify the webhook's certificate
+     */
+    public record Polled(
+            Optional<DaemonSetInfo> daemonSet,
+            Map<String, String> otherControllers,
+            Optional<String> webhookError,
+            List<DataGap> gaps) {
+        public static final Polled NOTHING = new Polled(Optional.empty(), Map.of(), Optional.empty(), List.of());
+    }
+
+    /** The speaker DaemonSet, with the desired and the current number of Pods. */
+    public record DaemonSetInfo(String name, int desired, int current) {}
+
+    /** Returns whether this data was read completely. */
+    public boolean knows(DataGap.Topic topic) {
+        return isWatched && gaps.stream().noneMatch(gap -> gap.topic() == topic);
+    }
+}

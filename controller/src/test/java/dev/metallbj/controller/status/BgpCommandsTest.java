@@ -1,0 +1,166 @@
+package dev.metallbj.controller.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.controller.status.TestCluster.TestService;
+import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.snapshot.BgpState;
+import dev.metallbj.controller.status.snapshot.DataGap;
+import dev.metallbj.controller.status.snapshot.EventInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The nodes a, b and c advertise shop/web to the router "tor". */
+class BgpCommandsTest {
+    private static final String WRONG_ASN = "peerASN is 64512, but the router sent 64513";
+    private static final String WHY = "/why?service=shop/web";
+
+    private final TestCluster cluster = new TestCluster();
+    private final TestService web = cluster.service("web");
+
+    BgpCommandsTest() {
+        cluster.advertisements = List.of();
+        cluster.peers.put("tor", TestCluster.START);
+        advertise("all", Set.of());
+        session("Established", "", "a", "b", "c");
+        web.routedBy("a", "b", "c");
+    }
+
+    private void advertise(String name, Set<String> peers) {
+        cluster.bgpAdvertisements.add(
+                new Advertisement(name, Set.of("home"), List.of(), List.of(), peers, 32, 128, 0, List.of()));
+    }
+
+    private void session(String state, String reason, String... nodes) {
+        for (String node : nodes) {
+            cluster.sessions.put(
+                    node,
+                    List.of(new BgpState.Session(node, "tor", "198.51.100.1", state, "", 1, cluster.now, reason)));
+        }
+    }
+
+    @Test
+    void bgpAloneIsHealthy() {
+        assertEquals(List.of(), cluster.problems());
+        cluster.run("/status")
+                .has(0, "1 of 1 IP announced\n", "c Announcing 1", "b tor 198.51.100.1 Established - 1 0s");
+        cluster.run(WHY)
+                .has(
+                        0,
+                        "shop/web is advertised over BGP from a, b, c.",
+                        "BGP to tor: from a, b, c",
+                        "BGPAdvertisement \"all\"",
+                        "test on port 80");
+        cluster.run("/who?address=198.18.0.1").has(0, "shop/web b tor");
+        cluster.run("/services").has(0, "shop web 198.18.0.1 home a,b,c tor Announced");
+        cluster.run("/story?node=a").has(0, "198.51.100.1, Established, 1 route");
+        cluster.run("/move?service=shop/web&node=b").has(1, "it uses only BGP");
+    }
+
+    @Test
+    void aSessionThatIsDownIsAWarningWithItsReason() {
+        session("Idle", WRONG_ASN, "b");
+        assertEquals(List.of("warning session-down/tor"), cluster.problems());
+        cluster.run("/doctor").has(1, "1 of 3 sessions with BGPPeer \"tor\" is down. From b: " + WRONG_ASN);
+        cluster.run(WHY).has(0, "from a, c.", "b: No BGP route: the node's sessions are down.", WRONG_ASN);
+    }
+
+    @Test
+    void aFirstAttemptIsAProblemOnlyIfItLasts() {
+        session("Connect", "", "b");
+        assertEquals(List.of(), cluster.problems());
+        cluster.now = cluster.now.plusSeconds(30);
+        cluster.run("/doctor").has(1, "the session stays in state Connect");
+    }
+
+    @Test
+    void theLastReportOfAStoppedSpeakerDoesNotCount() {
+        session("Idle", WRONG_ASN, "a", "b");
+        cluster.speakers.remove("c");
+        assertEquals(List.of("error session-down/tor"), cluster.problems());
+        cluster.run("/status").has(1, "0 of 1 IP announced", "1 Service is not announced: 2 of 2 sessions");
+        cluster.run(WHY).has(1, WRONG_ASN);
+    }
+
+    @Test
+    void anIpCountsOnceWithBothProtocolsAndTwoServices() {
+        cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of()));
+        TestService dns = cluster.service("dns");
+        dns.addresses = web.on("a").addresses;
+        dns.routedBy("a", "b");
+        dns.sharesIp = true;
+        web.sharesIp = true;
+        cluster.run("/status").has(0, "1 of 1 IP announced\n", "a Announcing 1", "b Announcing 1");
+        cluster.run(WHY).has(0, "is announced by a, and advertised over BGP from a, b, c.");
+        session("Idle", WRONG_ASN, "a", "b", "c");
+        cluster.run(WHY).has(0, "is announced by a.", WRONG_ASN);
+    }
+
+    @Test
+    void whyThereIsNoRoute() {
+        web.routedBy();
+        web.local();
+        cluster.run(WHY).has(1, "no ready endpoints");
+        web.local("b");
+        cluster.sessions.remove("b");
+        cluster.waitForGracePeriod();
+        cluster.run(WHY)
+                .has(
+                        1,
+                        "no BGP route from b: the node has no session with a peer",
+                        "a: No BGP route: externalTrafficPolicy is Local");
+    }
+
+    @Test
+    void aFamilyThatNoSessionCarriesAffectsTheServicesOfThePool() {
+        web.addresses = List.of("198.18.0.1", "2001:db8::1");
+        List.of("a", "b")
+                .forEach(node -> cluster.reportProblem(
+                        node,
+                        false,
+                        "AddressFamilyNotCarried",
+                        "IPv6 addresses of pool home",
+                        "no session carries IPv6"));
+        assertEquals(
+                List.of("AddressFamilyNotCarried/IPv6 addresses of pool home"),
+                cluster.overview("").services().getFirst().problems());
+    }
+
+    @Test
+    void remainingRoutes() {
+        cluster.run("/what-if?node=a").has(0, "shop/web 198.18.0.1 b, c b, c");
+        web.routedBy("a");
+        cluster.run("/what-if?node=a").has(1, "1 would have no other route", "198.18.0.1 a none");
+        web.local("a");
+        cluster.run("/what-if?node=a").has(1, "198.18.0.1 none none");
+    }
+
+    @Test
+    void historyHasSessionChanges() {
+        cluster.events.add(new EventInfo(
+                cluster.now, true, "BGPPeer", "metallb-system/tor", "SessionDown", WRONG_ASN, Optional.empty()));
+        cluster.moved("web", "b", "a", "failover", 312);
+        cluster.run("/history").has(0, "b a failover", "12:00:00Z tor SessionDown " + WRONG_ASN);
+    }
+
+    @Test
+    void inconsistentObjects() {
+        cluster.peers.put("spare", TestCluster.START);
+        advertise("typo", Set.of("tro"));
+        cluster.report("b").configError = "no such BFDProfile";
+        assertEquals(
+                List.of("error speaker-configuration/b", "warning no-peer/typo", "warning no-session/spare"),
+                cluster.problems());
+    }
+
+    @Test
+    void unreadableSessionsAreUnknownAndNotDown() {
+        cluster.sessions.clear();
+        cluster.gaps.add(new DataGap(DataGap.Topic.BGP, ""));
+        cluster.run("/doctor").has(0, "1 of 1 IP announced", "BGP unknown");
+        assertEquals(Level.UNKNOWN, cluster.overview("").peers().getFirst().level());
+    }
+}
