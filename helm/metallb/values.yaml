@@ -33,6 +33,8 @@ controller:
   logLevel: info
   webhookMode: enabled
   statusPagePort: 7480
+  # Set to false if Terraform or an admission policy manages the annotations of your Services.
+  annotationCopies: true
   image: {}
   command: ""
   extraArgs: []
@@ -225,6 +227,14 @@ prometheus:
       labels:
         severity: critical
     splitBrainAvoided:
+      enabled: true
+      labels:
+        severity: warning
+    staleCache:
+      enabled: true
+      labels:
+        severity: warning
+    problem:
       enabled: true
       labels:
         severity: warning

@@ -229,6 +229,14 @@ prometheus:
       enabled: true
       labels:
         severity: warning
+    staleCache:
+      enabled: true
+      labels:
+        severity: warning
+    problem:
+      enabled: true
+      labels:
+        severity: warning
     noSpeaker:
       enabled: true
       labels:

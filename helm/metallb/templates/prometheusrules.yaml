@@ -12,6 +12,8 @@ template for each configured threshold.
       "MetalLBServicesPending" "servicesPending"
       "MetalLBAddressConflict" "addressConflict"
       "MetalLBSplitBrainAvoided" "splitBrainAvoided"
+      "MetalLBStaleCache" "staleCache"
+      "MetalLBProblem" "problem"
       "MetalLBNoSpeaker" "noSpeaker" }}
 {{- $usage := $own.addressPoolUsage | default dict }}
 {{- $rules := list }}

@@ -23,6 +23,24 @@ tests:
   - {eval_time: 150s, alertname: MetalLBStaleConfig, exp_alerts: []}
   - {eval_time: 2m, alertname: MetalLBConfigNotLoaded, exp_alerts: []}
 
+- name: one speaker stays disconnected from the API server, and the controller recovers
+  interval: 30s
+  input_series:
+  - series: metallb_k8s_client_cache_stale_bool{pod="speaker-1"}
+    values: 0 1 1 1 1 1 1 0
+  - series: metallb_k8s_client_cache_stale_bool{pod="controller-1"}
+    values: 0 1 1 1 0 0 0 0
+  alert_rule_test:
+  - {eval_time: 2m, alertname: MetalLBStaleCache, exp_alerts: []}
+  - eval_time: 3m
+    alertname: MetalLBStaleCache
+    exp_alerts:
+    - exp_labels: {severity: warning, pod: speaker-1}
+      exp_annotations:
+        summary: A component is disconnected from the API server
+        message: 'speaker-1 has been unable to watch the API server for more than 2 minutes. It keeps working from its caches, but does not see new or changed Services. To find the cause, search its log for cachesStale.'
+  - {eval_time: 210s, alertname: MetalLBStaleCache, exp_alerts: []}
+
 - name: no configuration is ever loaded
   interval: 30s
   input_series:
@@ -89,6 +107,25 @@ tests:
         summary: Pool green is exhausted
         message: 'All addresses in pool green are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - {eval_time: 4m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
+
+- name: A lasting error fires once for all controller replicas, and a warning does not fire
+  interval: 1m
+  input_series:
+  - series: metallb_controller_problems{code="no-interface",severity="error",pod="controller-1"}
+    values: 1x12
+  - series: metallb_controller_problems{code="no-interface",severity="error",pod="controller-2"}
+    values: 1x12
+  - series: metallb_controller_problems{code="unknown-pool",severity="warning",pod="controller-1"}
+    values: 1x12
+  alert_rule_test:
+  - {eval_time: 9m, alertname: MetalLBProblem, exp_alerts: []}
+  - eval_time: 11m
+    alertname: MetalLBProblem
+    exp_alerts:
+    - exp_labels: {severity: warning, code: no-interface}
+      exp_annotations:
+        summary: The controller reports the error no-interface
+        message: 'The error no-interface has lasted for more than 10 minutes. To see the cause and a suggested fix, run: kubectl metallb doctor'
 
 - name: Services wait; a second family that is missing is no reason to wake anybody
   interval: 1m

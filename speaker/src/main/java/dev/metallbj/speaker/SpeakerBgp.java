@@ -1,6 +1,7 @@
 package dev.metallbj.speaker;
 
 import dev.metallbj.runtime.cli.Arguments;
+import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
@@ -9,11 +10,17 @@ import dev.metallbj.speaker.kubernetes.PeerName;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
-/** Starts BGP when the first BGPPeer is seen. Until then it costs one watch, and none of its classes is loaded. Any thread. */
+/**
+ * Starts BGP when the first BGPPeer appears. Until then, BGP costs one watch and none of its classes is loaded.
+ * Thread-safe.
+ */
 final class SpeakerBgp {
     private volatile Optional<BgpAnnouncer> announcer = Optional.empty();
 
-    /** Runs {@code onFirst} once, on the client's thread, as soon as there is a BGPPeer; that calls {@link #start}. */
+    /**
+     * Runs {@code onFirst} once, on the client's thread, as soon as a BGPPeer exists. The callback must call
+     * {@link #start}.
+     */
     void awaitPeer(KubernetesClient client, String namespace, Runnable onFirst) {
         Informers informers = new Informers(client);
         informers.add(Selection.in(namespace, PeerName.class), _ -> {
@@ -29,6 +36,7 @@ final class SpeakerBgp {
         BgpSettings settings = new BgpSettings(
                 flags.get(SpeakerFlags.NODE_NAME),
                 namespace,
+                flags.get(CommonFlags.POD_NAME),
                 flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
                 flags.get(SpeakerFlags.BGP_CORDON) == SpeakerFlags.OnCordon.DEPREFER,
                 flags.get(SpeakerFlags.BGP_DRAIN_TIME),
@@ -41,7 +49,7 @@ final class SpeakerBgp {
         return announcer.isPresent();
     }
 
-    // No method references here: they would load the class.
+    // These methods avoid method references, which would load BgpAnnouncer.
     void linksChanged() {
         if (isOn()) {
             announcer.orElseThrow().linksChanged();

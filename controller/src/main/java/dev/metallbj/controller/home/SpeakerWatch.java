@@ -2,8 +2,10 @@ package dev.metallbj.controller.home;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.overview.seen.SeenSpeaker;
+import dev.metallbj.controller.status.snapshot.SpeakerInfo;
+import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.Change;
+import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.report.BoundedText;
@@ -59,13 +61,18 @@ public final class SpeakerWatch implements AutoCloseable {
     }
 
     /** Every speaker's Pod that is bound to a node, as last seen; several of a node while one takes the place of another. Any thread. */
-    public void forEachPod(Consumer<SeenSpeaker> reader) {
+    public void forEachPod(Consumer<SpeakerInfo> reader) {
         announcers.forEachPod(reader);
     }
 
     /** The same as long as no Pod of a speaker and no advertisement has come, changed or gone. Any thread. */
     public long changes() {
         return announcers.changes();
+    }
+
+    /** Returns the cache of the speakers' ConfigurationStates. Any thread. */
+    public ObjectCache<ConfigurationState> states() {
+        return reports.cache();
     }
 
     /** The nodes for which {@link #awayFromHome} names Services. Any thread. */
@@ -83,6 +90,17 @@ public final class SpeakerWatch implements AutoCloseable {
     /** Returns whether the node is Ready and has a ready speaker, as far as is known. Any thread. */
     public boolean isLive(String node) {
         return announcers.maySpeak(node) && !announcers.isNotReady(node);
+    }
+
+    /**
+     * Returns whether any speaker reads the home node only from the annotation. A Pod shows its version before the speaker
+     * starts, and the speaker's own report covers images with other tags. Any thread.
+     */
+    public boolean hasOlderSpeakers() {
+        return announcers.hasOlderPods()
+                || reports.olderObjects().stream()
+                        .flatMap(object -> node(object).stream())
+                        .anyMatch(announcers::maySpeak);
     }
 
     /** Returns the reader of the speakers' ServiceL2Status objects. */

@@ -168,6 +168,32 @@ class KeptAddressesTest {
     }
 
     @Test
+    void aServiceThatLosesAFamilyMovesToAPoolWithBoth() {
+        serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
+        Pool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
+        cluster.pools(HOME, both);
+        cluster.pools(pool("home", "2001:db8::a0/124"), both);
+        assertEquals(2, ips().size());
+        assertEquals("both", web.view().annotations().allocatedFrom().orElseThrow());
+    }
+
+    @Test
+    void aServiceThatNeverHadBothFamiliesStays() {
+        Pool four = pool("home", "192.0.2.10-192.0.2.20");
+        cluster.pools(four);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(web.preferDual()));
+        cluster.pools(four, pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("192.0.2.10"), ips());
+    }
+
+    @Test
+    void aServiceThatRequestsItsPoolKeepsTheRemainingFamily() {
+        serve(web.preferDual().annotated(Map.of("metallb.io/address-pool", "home")), "192.0.2.11", "2001:db8::a1");
+        cluster.pools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("2001:db8::a1"), ips());
+    }
+
+    @Test
     void ofAPoolThatIsSplitByFamilyTheFirstAddressStays() {
         serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
         cluster.pools();
@@ -244,8 +270,7 @@ class KeptAddressesTest {
     @Test
     void aBackupWithoutStatusBringsTheAddressBack() {
         serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
-        Map<String, String> stored =
-                Map.of(Service.ADDRESS_HISTORY, web.view().annotations().addressHistory());
+        Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, web.history());
         assertEquals(Map.of(Service.ADDRESS_HISTORY, "192.0.2.11,2001:db8::a1"), stored);
         PlannedCluster fresh = new PlannedCluster();
         Views.Svc restored = svc("web").created(9).requireDual().annotated(stored);
@@ -265,7 +290,7 @@ class KeptAddressesTest {
                 "198.51.100.1,".repeat(20_000))) {
             Views.Svc odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
             assertEquals(List.of("192.0.2.10"), cluster.apply(odd));
-            assertTrue(odd.view().annotations().addressHistory().length() < 100);
+            assertTrue(odd.history().length() < 100);
             cluster.delete(odd);
         }
         Views.Svc blanks = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
@@ -278,13 +303,11 @@ class KeptAddressesTest {
         for (int i = 2; i < 7; i++) {
             web.annotated(Map.of(
                     Service.ADDRESS_HISTORY,
-                    web.view().annotations().addressHistory(),
+                    web.history(),
                     "metallb.io/loadBalancerIPs",
                     "192.0.2.1" + i + ",2001:db8::a" + i));
             cluster.apply(web);
         }
-        assertEquals(
-                "192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4",
-                web.view().annotations().addressHistory());
+        assertEquals("192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4", web.history());
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one {@link BGPPeer} and turns it into its immutable form. */
+/** Validates a {@link BGPPeer} and converts it to its immutable form. */
 final class PeerReader {
     static final int MAX_PORT = 16_384;
 
@@ -23,57 +23,58 @@ final class PeerReader {
 
     private final BGPPeer resource;
     private final BGPPeer.Spec spec;
-    private final Fields fields;
+    private final FieldValidator fields;
 
-    PeerReader(BGPPeer resource, Fields fields) {
+    PeerReader(BGPPeer resource, FieldValidator fields) {
         this.resource = resource;
         this.spec = resource.getSpec();
         this.fields = fields;
     }
 
-    /** The peer, of use only if there is no problem. */
+    /** Returns the peer, which is usable only if validation recorded no problem. */
     Peer read(Map<String, BfdProfile> profiles, Map<String, BgpObjects.PasswordSecret> secrets) {
         if (spec.myASN() == null) {
-            fields.refuse("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
+            fields.reject("spec.myASN", "", "is missing; set it to the AS number of the nodes, such as 64512");
         }
-        long myAsn = fields.number("spec.myASN", spec.myASN(), 1, Fields.MAX_UINT32, 0);
-        if (spec.disableMP()) {
+        long myAsn = fields.number("spec.myASN", spec.myASN(), 1, FieldValidator.MAX_UINT32, 0);
+        if (spec.disableMP() && (spec.dualStackAddressFamily() || !spec.link().isEmpty())) {
             fields.warn(
                     "spec.disableMP",
                     true,
-                    "is deprecated and has no effect; use dualStackAddressFamily to select the IP families");
+                    "has no effect, because dualStackAddressFamily or interface selects both IP families; remove it");
         }
         return new Peer(
                 resource.name(),
-                fields.number("spec.localASN", spec.localASN(), 1, Fields.MAX_UINT32, myAsn),
+                fields.number("spec.localASN", spec.localASN(), 1, FieldValidator.MAX_UINT32, myAsn),
                 remoteAsn(myAsn),
                 transport(secrets),
                 TimersReader.read(spec, fields),
                 routerId(),
-                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                fields.selectors(FieldValidator.NODE_SELECTORS, spec.nodeSelectors()),
                 resource.profileName().flatMap(name -> profile(name, profiles)),
                 spec.enableGracefulRestart(),
                 spec.ebgpMultiHop(),
-                spec.dualStackAddressFamily());
+                spec.dualStackAddressFamily(),
+                spec.disableMP());
     }
 
     private Peer.RemoteAsn remoteAsn(long myAsn) {
         boolean given = requireNonNullElse(spec.peerASN(), 0L) != 0;
         String dynamic = spec.dynamicASN();
         if (dynamic.isEmpty()) {
-            long asn = fields.number("spec.peerASN", spec.peerASN(), 0, Fields.MAX_UINT32, -1);
+            long asn = fields.number("spec.peerASN", spec.peerASN(), 0, FieldValidator.MAX_UINT32, -1);
             if (!given) {
-                fields.refuse(
+                fields.reject(
                         "spec.peerASN", "", "is missing or 0; set it to the router's AS number, or set dynamicASN");
             } else if (asn == myAsn && spec.ebgpMultiHop()) {
-                fields.refuse("spec.ebgpMultiHop", true, "applies only to eBGP, but peerASN equals myASN; remove it");
+                fields.reject("spec.ebgpMultiHop", true, "applies only to eBGP, but peerASN equals myASN; remove it");
             }
             return new Peer.RemoteAsn.Exactly(asn);
         }
         if (given) {
-            fields.refuse("spec.dynamicASN", dynamic, "is set together with peerASN; remove one");
+            fields.reject("spec.dynamicASN", dynamic, "is set together with peerASN; remove one");
         } else if (!dynamic.equals("internal") && !dynamic.equals("external")) {
-            fields.refuse("spec.dynamicASN", dynamic, "must be internal or external");
+            fields.reject("spec.dynamicASN", dynamic, "must be internal or external");
         }
         return dynamic.equals("internal") ? Peer.RemoteAsn.Dynamic.INTERNAL : Peer.RemoteAsn.Dynamic.EXTERNAL;
     }
@@ -82,12 +83,12 @@ final class PeerReader {
         Optional<IpAddress> address = address("spec.peerAddress", spec.peerAddress());
         String link = device("spec.interface", spec.link());
         if (spec.peerAddress().isEmpty() && link.isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     "spec.peerAddress",
                     "",
                     "is missing; set it to the router's address, or set interface for an unnumbered session");
         } else if (!spec.peerAddress().isEmpty() && !link.isEmpty()) {
-            fields.refuse("spec.interface", link, "is set together with peerAddress; remove one");
+            fields.reject("spec.interface", link, "is set together with peerAddress; remove one");
         }
         Optional<IpAddress> source = address("spec.sourceAddress", spec.sourceAddress());
         if (source.isPresent()
@@ -96,7 +97,7 @@ final class PeerReader {
             fields.warn(
                     "spec.sourceAddress",
                     spec.sourceAddress(),
-                    "is not in the same IP family as peerAddress, so the speaker cannot connect from it");
+                    "is not in the same IP family as peerAddress, so the speaker cannot connect from it; correct or remove it");
         }
         int port = (int) fields.number("spec.peerPort", spec.peerPort(), 0, MAX_PORT, 0);
         return new Peer.Transport(
@@ -110,7 +111,7 @@ final class PeerReader {
             fields.warn(
                     "spec.routerID",
                     spec.routerID(),
-                    "is ignored; a BGP identifier must be an IPv4 address other than 0.0.0.0");
+                    "is ignored; use an IPv4 address other than 0.0.0.0, or remove the field");
         }
         return usable;
     }
@@ -118,7 +119,7 @@ final class PeerReader {
     private Optional<IpAddress> address(String field, String text) {
         Optional<IpAddress> address = IpAddress.tryParse(Blanks.trim(text));
         if (address.isEmpty() && !text.isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     field,
                     text,
                     "is not an IP address; use an address such as 192.0.2.1, without a prefix length,"
@@ -130,7 +131,7 @@ final class PeerReader {
     private String device(String field, String text) {
         String name = Blanks.trim(text);
         if (bytes(name) > MAX_DEVICE_BYTES || name.chars().anyMatch(c -> c <= ' ' || c == '/')) {
-            fields.refuse(
+            fields.reject(
                     field,
                     text,
                     "is not a valid network device name; it must be at most 15 bytes, without whitespace"
@@ -144,11 +145,12 @@ final class PeerReader {
         if (spec.password().isEmpty()) {
             return secret.map(name -> passwordIn(name, secrets.get(name))).orElse("");
         }
-        secret.ifPresent(name -> fields.refuse(SECRET, name, "is set together with password; remove one"));
-        if (bytes(spec.password()) > MAX_PASSWORD_BYTES) {
-            fields.refuse("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
+        secret.ifPresent(name -> fields.reject(SECRET, name, "is set together with password; remove one"));
+        String password = withoutTrailingLineBreaks(spec.password());
+        if (bytes(password) > MAX_PASSWORD_BYTES) {
+            fields.reject("spec.password", "", "is too long; TCP MD5 allows at most 80 bytes");
         }
-        return spec.password();
+        return password;
     }
 
     private String passwordIn(String name, BgpObjects.@Nullable PasswordSecret secret) {
@@ -162,19 +164,21 @@ final class PeerReader {
                     SECRET, name, "is a Secret of type " + secret.type() + "; recreate it with type " + SECRET_TYPE);
         } else if (secret.password().isEmpty()) {
             fields.unresolved(SECRET, name, "is a Secret without the key password; add it");
-        } else if (bytes(secret.password().get()) > MAX_PASSWORD_BYTES) {
+        } else if (bytes(withoutTrailingLineBreaks(secret.password().get())) > MAX_PASSWORD_BYTES) {
             fields.unresolved(SECRET, name, "contains a password that is too long; TCP MD5 allows at most 80 bytes");
         } else {
-            if (secret.password().get().endsWith("\n")) {
-                fields.warn(
-                        SECRET,
-                        name,
-                        "contains a password that ends in a line break, so it probably does not match the"
-                                + " router's password");
-            }
-            return secret.password().get();
+            return withoutTrailingLineBreaks(secret.password().get());
         }
         return "";
+    }
+
+    /** Files, {@code echo} and YAML block scalars add a line break, which a router's password cannot contain. */
+    private static String withoutTrailingLineBreaks(String password) {
+        int end = password.length();
+        while (end > 0 && (password.charAt(end - 1) == '\n' || password.charAt(end - 1) == '\r')) {
+            end--;
+        }
+        return password.substring(0, end);
     }
 
     private Optional<BfdProfile> profile(String name, Map<String, BfdProfile> profiles) {

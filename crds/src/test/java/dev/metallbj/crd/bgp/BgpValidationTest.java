@@ -1,8 +1,8 @@
 package dev.metallbj.crd.bgp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.IPAddressPool;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BgpValidationTest {
     private static final String PEER = "myASN: 64496, peerASN: 64497, peerAddress: 203.0.113.1";
 
-    private final BgpCluster cluster = new BgpCluster();
+    private final ParserFixture cluster = new ParserFixture();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -53,7 +53,7 @@ class BgpValidationTest {
             password: abc, passwordSecret: {name: md5}    | passwordSecret.name
             nodeSelectors: [{}, {}]                       | nodeSelectors[1]
             """)
-    void invalidPeerFields(String more, String field) {
+    void invalidPeerFieldsAreRejected(String more, String field) {
         peer("tor", more);
         assertProblems("BGPPeer tor spec." + field);
     }
@@ -88,9 +88,48 @@ class BgpValidationTest {
     @CsvSource({"sourceAddress, 2001:db8::5", "routerID, 2001:db8::5"})
     void anAddressOfTheWrongFamilyIsOnlyAWarning(String field, String value) {
         peer("tor", field + ": '" + value + "'");
-        List<String> warnings = assertProblems().warnings();
+        List<ConfigProblem> warnings = assertProblems().warnings();
         assertEquals(1, warnings.size());
-        assertTrue(warnings.getFirst().contains("spec." + field), warnings::toString);
+        assertEquals("spec." + field, warnings.getFirst().field());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            holdTime: 0s, keepaliveTime: 0s               | [spec.holdTime]
+            keepaliveTime: 0s                             | [spec.keepaliveTime]
+            holdTime: 0s, bfdProfile: fast                | []
+            disableMP: true                               | []
+            disableMP: true, dualStackAddressFamily: true | [spec.disableMP]
+            """)
+    void aDisabledHoldTimerWithoutBfdAndAnIneffectiveDisableMpGetWarnings(String more, String fields) {
+        cluster.apply(BFDProfile.class, "fast", "{}");
+        peer("tor", more);
+        assertEquals(
+                fields,
+                assertProblems().warnings().stream()
+                        .map(ConfigProblem::field)
+                        .toList()
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n", "\n\n"})
+    void aTrailingLineBreakIsNotPartOfAPassword(String lineBreak) {
+        String longest = "x".repeat(79) + " ";
+        cluster.secrets.put(
+                "md5", new BgpObjects.PasswordSecret("kubernetes.io/basic-auth", Optional.of(longest + lineBreak)));
+        peer("from-secret", "passwordSecret: {name: md5}");
+        peer(
+                "inline",
+                "peerPort: 180, password: \"" + longest
+                        + lineBreak.replace("\r", "\\r").replace("\n", "\\n") + "\"");
+        ParsedBgp parsed = assertProblems();
+        assertEquals(
+                List.of(longest, longest),
+                parsed.config().peers().stream()
+                        .map(peer -> peer.transport().password())
+                        .toList());
+        assertEquals(List.of(), parsed.warnings());
     }
 
     @Test
@@ -127,7 +166,7 @@ class BgpValidationTest {
         "detectMultiplier, 2, 255",
         "minimumTtl, 1, 254"
     })
-    void bfdProfileRanges(String field, int min, int max) {
+    void bfdProfileValuesMustBeInRange(String field, int min, int max) {
         for (int value : new int[] {min, max}) {
             cluster.apply(BFDProfile.class, "bfd", "{" + field + ": " + value + "}");
             assertProblems();
@@ -169,7 +208,7 @@ class BgpValidationTest {
             communities: ["large:1:4294967296:3"]               | communities[0]
             communities: [undefined]                            | communities[0]
             """)
-    void invalidAdvertisementFields(String spec, String field) {
+    void invalidAdvertisementFieldsAreRejected(String spec, String field) {
         cluster.apply(IPAddressPool.class, "six", "{addresses: ['2001:db8:6::/112']}");
         advertisement("edge", spec);
         assertProblems("BGPAdvertisement edge spec." + field);
@@ -193,7 +232,7 @@ class BgpValidationTest {
             ipAddressPools: [main], ipAddressPoolSelectors: [{matchLabels: {zone: dmz}}]        | [dmz, main]
             """)
     void anAdvertisementCoversTheUnionOfNamedAndSelectedPools(String spec, String pools) {
-        cluster.put(BgpCluster.SERIALIZATION.unmarshal(
+        cluster.put(ParserFixture.SERIALIZATION.unmarshal(
                 "metadata: {name: dmz, labels: {zone: dmz}}\nspec: {addresses: [192.0.2.0/25]}", IPAddressPool.class));
         advertisement("edge", spec);
         Advertisement parsed = assertProblems().config().advertisements().getFirst();

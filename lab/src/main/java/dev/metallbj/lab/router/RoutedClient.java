@@ -27,27 +27,34 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/** A machine on another link of a router, which reaches Services only by what the router has learnt. Its many UDP flows are spread by ECMP. */
+/**
+ * A client behind a router, which reaches Services only through the routes that the router has learned. It uses many
+ * UDP flows, which ECMP spreads over the nodes.
+ */
 public final class RoutedClient {
-    /** So many that a node of three gets none once in a billion times. */
+    /** With this many flows, the chance that one of three nodes gets none is one in a billion. */
     private static final int FLOWS = 54;
 
-    private static final Duration ROUND = Duration.ofMillis(20);
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
-    private static final int MOST_ROUNDS = 15_000;
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(20);
+    private static final Duration FINAL_REPLY_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_ROUNDS = 15_000;
 
     /**
-     * What the flows have seen.
+     * The result of a measurement.
      *
-     * @param outage the longest time that one flow got no answer
-     * @param moved flows that were answered by more than one node: connections that would have broken
-     * @param flowsByNode who answered each flow last
+     * @param outage the longest time that a flow got no reply
+     * @param moved the number of flows that got replies from more than one node, which would have broken a connection
+     * @param flowsByNode the number of flows whose last reply came from each node
      */
     public record Seen(int sent, int lost, Duration outage, int moved, Map<String, Integer> flowsByNode) {}
 
     private final Namespace namespace;
 
-    /** @param index its place in the address plan, from 1 */
+    /**
+     * Creates the client and its link to the router.
+     *
+     * @param index the client's position in the address plan, starting at 1
+     */
     public RoutedClient(Lab lab, Router router, int index) {
         namespace = lab.segment().addClient("behind" + index, index).namespace();
         String own = "203.0.113." + (2 * index + 1);
@@ -69,12 +76,12 @@ public final class RoutedClient {
         lab.nodes().forEach(node -> node.host().namespace().ip("route", "add", own, "via", router.address()));
     }
 
-    /** The nodes that answer now. */
+    /** Returns the nodes that currently reply. */
     public Set<String> nodes(String ip, int port) {
         return during(ip, port, () -> {}).flowsByNode().keySet();
     }
 
-    /** Sends on each flow every 20 ms, from before the action until after it; five minutes at most. */
+    /** Sends on each flow every 20 ms while the action runs, for at most five minutes. */
     public Seen during(String ip, int port, Runnable action) {
         InetSocketAddress target = new InetSocketAddress(InetAddress.ofLiteral(ip), port);
         List<Flow> flows = namespace.call(
@@ -84,8 +91,8 @@ public final class RoutedClient {
             flows.forEach(Flow::send);
             CompletableFuture<Void> sending = CompletableFuture.runAsync(
                     () -> {
-                        for (int i = 0; i < MOST_ROUNDS && !done.get(); i++) {
-                            Await.pause(ROUND);
+                        for (int i = 0; i < MAX_ROUNDS && !done.get(); i++) {
+                            Await.pause(SEND_INTERVAL);
                             flows.forEach(Flow::receive);
                             flows.forEach(Flow::send);
                         }
@@ -97,9 +104,9 @@ public final class RoutedClient {
                 done.set(true);
             }
             sending.join();
-            Await.until(LAST_ANSWERS, () -> {
+            Await.until(FINAL_REPLY_TIMEOUT, () -> {
                 flows.forEach(Flow::receive);
-                return flows.stream().allMatch(flow -> flow.answered.get(flow.sentAt.size() - 1));
+                return flows.stream().allMatch(flow -> flow.replied.get(flow.sentAt.size() - 1));
             });
             return sum(flows);
         } finally {
@@ -117,7 +124,7 @@ public final class RoutedClient {
                 sent,
                 sent
                         - flows.stream()
-                                .mapToInt(flow -> flow.answered.cardinality())
+                                .mapToInt(flow -> flow.replied.cardinality())
                                 .sum(),
                 Duration.ofNanos(flows.stream().mapToLong(Flow::outage).max().orElseThrow()),
                 (int) flows.stream().filter(flow -> flow.nodes.size() > 1).count(),
@@ -126,7 +133,7 @@ public final class RoutedClient {
 
     private static final class Flow {
         final List<Long> sentAt = new ArrayList<>();
-        final BitSet answered = new BitSet();
+        final BitSet replied = new BitSet();
         final LinkedHashSet<String> nodes = new LinkedHashSet<>();
         private final ByteBuffer buffer = ByteBuffer.allocate(128);
         private final InetSocketAddress target;
@@ -151,13 +158,13 @@ public final class RoutedClient {
             }
         }
 
-        /** An answer is the node's name and what was sent. */
+        /** Reads the replies. Each contains the node's name and the request. */
         void receive() {
             try {
                 while (channel.receive(buffer.clear()) != null) {
                     String[] words = UTF_8.decode(buffer.flip()).toString().split(" ");
                     nodes.addLast(words[0]);
-                    answered.set(Integer.parseInt(words[1]));
+                    replied.set(Integer.parseInt(words[1]));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -166,8 +173,8 @@ public final class RoutedClient {
 
         long outage() {
             long longest = 0;
-            for (int i = answered.nextClearBit(0); i < sentAt.size(); i = answered.nextClearBit(i + 1)) {
-                longest = Math.max(longest, sentAt.get(i) - sentAt.get(Math.max(0, answered.previousSetBit(i))));
+            for (int i = replied.nextClearBit(0); i < sentAt.size(); i = replied.nextClearBit(i + 1)) {
+                longest = Math.max(longest, sentAt.get(i) - sentAt.get(Math.max(0, replied.previousSetBit(i))));
             }
             return longest;
         }

@@ -29,7 +29,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,6 +112,13 @@ final class ControllerCluster implements AutoCloseable {
      * @param url by which it reaches the API server
      */
     Controller startReplica(String pod, String url, String... flags) {
+        Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
+        config.setMasterUrl(url + "/");
+        return startReplica(pod, Clients.connect(config, "metallb-controller"), flags);
+    }
+
+    /** Starts one more controller with the given client. The caller closes the controller. */
+    Controller startReplica(String pod, KubernetesClient client, String... flags) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--namespace=" + SYSTEM,
                 "--port=" + freePort(),
@@ -122,10 +128,7 @@ final class ControllerCluster implements AutoCloseable {
                 "--webhook-mode=disabled"));
         arguments.addAll(List.of(flags));
         try {
-            Config config =
-                    Config.fromKubeconfig(Files.readString(server.kubeconfig()).replace(server.url(), url));
-            Controller started = new Controller(
-                    Controller.arguments(arguments, Map.of()), Clients.connect(config, "metallb-controller"), timers);
+            Controller started = new Controller(Controller.arguments(arguments, Map.of()), client, timers);
             started.start();
             return started;
         } catch (Exception failed) {
@@ -274,6 +277,36 @@ final class ControllerCluster implements AutoCloseable {
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"status\": {\"loadBalancer\": {\"ingress\": "
                                 + (ips.length == 0 ? "null" : "[" + ingress + "]") + "}}}");
+    }
+
+    /** Returns the message of a Service's condition; empty if there is no such condition. */
+    String conditionMessage(String namespace, String name, String type) {
+        return get(namespace, name).getStatus().getConditions().stream()
+                .filter(condition -> condition.getType().equals(type))
+                .map(condition -> condition.getMessage())
+                .findFirst()
+                .orElse("");
+    }
+
+    void removeCondition(String namespace, String name, String type) {
+        client().services()
+                .inNamespace(namespace)
+                .withName(name)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.STRATEGIC_MERGE),
+                        "{\"status\": {\"conditions\": [{\"type\": \"" + type + "\", \"$patch\": \"delete\"}]}}");
+    }
+
+    Map<String, String> annotations(String namespace, String name) {
+        return Objects.requireNonNullElse(get(namespace, name).getMetadata().getAnnotations(), Map.of());
+    }
+
+    /** Replaces all annotations of a Service with an update, as an operator does. */
+    void setAnnotations(String namespace, String name, Map<String, String> annotations) {
+        Service service = get(namespace, name);
+        service.getMetadata().setAnnotations(annotations);
+        client().resource(service).update();
     }
 
     List<String> ips(String namespace, String name) {

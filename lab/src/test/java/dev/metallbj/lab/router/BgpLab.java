@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Controller and speakers with one Service that is meant for BGP, and what tests ask of them. One test thread. */
+/** A lab with the controller, the speakers and one Service for BGP, and methods that inspect it. Not thread-safe. */
 final class BgpLab implements AutoCloseable {
     static final String PREFIX = BgpManifests.IP + "/32";
     static final String PREFIX_V6 = "2001:db8:100::53/128";
     static final String ONLY_NODE_A = "nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-a}}]";
-    static final Duration PATIENCE = Duration.ofSeconds(45);
+    static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     final Lab lab;
     final BgpManifests objects;
@@ -37,11 +37,11 @@ final class BgpLab implements AutoCloseable {
         objects = new BgpManifests(lab);
     }
 
-    void startPrograms() {
+    void startComponents() {
         lab.startController();
         lab.nodes().forEach(this::startSpeaker);
         objects.dns("Cluster");
-        speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE.multipliedBy(2)));
+        speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT.multipliedBy(2)));
     }
 
     Program startSpeaker(Node node, String... flags) {
@@ -61,7 +61,7 @@ final class BgpLab implements AutoCloseable {
         return nodes.stream().map(node -> node.addresses().v4()).collect(Collectors.toSet());
     }
 
-    /** A field of the status of each object of a kind, sorted. */
+    /** Returns the sorted values of a status field in all objects of a kind. */
     List<String> statuses(String kind, String field) {
         return objects.list(kind).stream()
                 .map(one -> String.valueOf(one.<Object>get("status", field)))
@@ -69,7 +69,15 @@ final class BgpLab implements AutoCloseable {
                 .toList();
     }
 
-    /** {@code reason: message} of each Event about an object of this name. */
+    /** Returns the type and message of each condition in the ConfigurationState of a node's speaker. */
+    String conditions(Node node) {
+        return objects.list("ConfigurationState").stream()
+                .filter(state -> state.getMetadata().getName().equals("speaker-" + node.name()))
+                .map(state -> String.valueOf(state.<Object>get("status", "conditions")))
+                .collect(Collectors.joining());
+    }
+
+    /** Returns one line of {@code reason: message} for each Event on an object with this name. */
     String events(String name) {
         return lab.kubernetes().v1().events().inAnyNamespace().list().getItems().stream()
                 .filter(event -> name.equals(event.getInvolvedObject().getName()))
@@ -87,7 +95,7 @@ final class BgpLab implements AutoCloseable {
 
     private <T> void await(String expected, Supplier<T> seen, Predicate<T> holds) {
         assertTrue(
-                Await.every(Duration.ofMillis(100), PATIENCE, () -> holds.test(seen.get())),
+                Await.every(Duration.ofMillis(100), TIMEOUT, () -> holds.test(seen.get())),
                 () -> "expected " + expected + ", seen " + seen.get() + "\n"
                         + speaker(lab.nodes().getFirst()).process().logTail(8));
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What clients behind FRR and behind BIRD notice, spread over three nodes by ECMP, when speakers and nodes come and go. */
+/** Measures the ECMP traffic of clients behind FRR and BIRD to three nodes while speakers and nodes stop and start. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -34,8 +35,8 @@ class BgpTrafficIT {
     private static final Set<String> ALL = Set.of("node-a", "node-b", "node-c");
     private static final Set<String> OTHERS = Set.of("node-b", "node-c");
 
-    /** Long, because the machine is shared; {@code make bench} has the short ones. */
-    private static final Duration DETECTION = Duration.ofSeconds(3);
+    /** This is long because the machine is shared. {@code make bench} measures short timers. */
+    private static final Duration BFD_DETECTION_TIME = Duration.ofSeconds(3);
 
     @AutoClose
     private BgpLab bgp;
@@ -56,7 +57,7 @@ class BgpTrafficIT {
         bird.start();
         bgp.objects.apply("BFDProfile", "bfd", "receiveInterval: 1000, transmitInterval: 300, detectMultiplier: 10");
         List.of(frr, bird).forEach(router -> bgp.objects.peer(router, "bfdProfile: bfd, enableGracefulRestart: true"));
-        bgp.startPrograms();
+        bgp.startComponents();
     }
 
     @BeforeEach
@@ -79,14 +80,14 @@ class BgpTrafficIT {
 
     @Test
     @Order(2)
-    void nothingMovesWhileASpeakerIsReplaced() {
+    void noFlowMovesWhileASpeakerIsReplaced() {
         during(() -> {
                     node.endSpeakerPod(bgp.lab.namespace());
-                    Await.pause(Duration.ofSeconds(1)); // as long as a kubelet takes
+                    Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
                     assertEquals(0, bgp.speaker(node).stop());
-                    Await.pause(DETECTION.plusSeconds(1));
+                    Await.pause(BFD_DETECTION_TIME.plusSeconds(1));
                     Program next = bgp.startSpeaker(node);
-                    next.awaitReady(BgpLab.PATIENCE);
+                    next.awaitReady(BgpLab.TIMEOUT);
                     for (Router router : List.of(frr, bird)) {
                         bgp.awaitText(
                                 "metallb_bfd_session_up{peer=\"" + router.address() + "\"} 1",
@@ -102,7 +103,7 @@ class BgpTrafficIT {
 
     @Test
     @Order(3)
-    void bfdFindsADeadNodeLongBeforeTheHoldTime() {
+    void bfdDetectsAFailedNodeLongBeforeTheHoldTime() {
         during(() -> {
                     node.host().unplug();
                     List.of(frr, bird)
@@ -110,14 +111,52 @@ class BgpTrafficIT {
                                     2, () -> router.routes(BgpLab.PREFIX).size()));
                 })
                 .forEach(seen -> assertTrue(
-                        seen.lost() > 0 && seen.outage().compareTo(DETECTION.multipliedBy(3)) < 0, seen::toString));
-        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD detected a path failure"), BgpLab.PATIENCE);
+                        seen.lost() > 0 && seen.outage().compareTo(BFD_DETECTION_TIME.multipliedBy(3)) < 0,
+                        seen::toString));
+        bgp.speaker(node).awaitLog(line -> line.message().contains("BFD detected a path failure"), BgpLab.TIMEOUT);
         node.host().plugIn();
     }
 
     @Test
     @Order(4)
-    void aNodeMayBeSwitchedOffAsSoonAsItsSpeakerHasEnded() {
+    void aNodeWhosePodsAreAllTerminatingIsUsedLast() {
+        bgp.objects.dns("Local");
+        bgp.lab
+                .endpoints()
+                .set(
+                        "default",
+                        "dns",
+                        List.of(
+                                ServiceEndpoint.terminating(node),
+                                ServiceEndpoint.ready(bgp.lab.node("node-b")),
+                                ServiceEndpoint.ready(bgp.lab.node("node-c"))));
+        awaitServedBy(OTHERS);
+        for (Router router : List.of(frr, bird)) {
+            assertEquals(
+                    BgpLab.addresses(bgp.lab.nodes()), router.nextHops(BgpLab.PREFIX), "the route is not withdrawn");
+        }
+        bgp.objects.dns("Cluster");
+    }
+
+    @Test
+    @Order(5)
+    void routesAreWithdrawnIfTheDaemonSetStartsNoOtherSpeaker() {
+        new SpeakerDaemonSet(bgp.lab).create("nodeSelector: {edge: 'true'}", node);
+        node.endSpeakerPod(bgp.lab.namespace());
+        Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
+        during(() -> {
+                    assertEquals(0, bgp.speaker(node).stop());
+                    for (Router router : List.of(frr, bird)) {
+                        assertEquals(2, router.routes(BgpLab.PREFIX).size(), router::toString);
+                    }
+                })
+                .forEach(seen -> assertEquals(0, seen.lost(), seen::toString));
+        bgp.startSpeaker(node).awaitReady(BgpLab.TIMEOUT);
+    }
+
+    @Test
+    @Order(6)
+    void aNodeCanBePoweredOffAsSoonAsItsSpeakerHasExited() {
         during(() -> {
                     assertEquals(0, bgp.speaker(node).stop());
                     node.host().unplug();

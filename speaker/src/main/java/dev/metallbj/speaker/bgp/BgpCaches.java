@@ -3,6 +3,7 @@ package dev.metallbj.speaker.bgp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.crd.bgp.BFDProfile;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
@@ -22,11 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** BGP's four kinds, and those Secrets that peers name: the others may be large, and are none of our business. One thread. */
+/**
+ * Caches the four BGP resource kinds and the Secrets that peers reference. Other Secrets are not watched, because they
+ * can be large and are not needed. Used only on the {@code bgp-routes} thread.
+ */
 final class BgpCaches {
-    /** After so long a Secret that cannot be read counts as missing, and only its peer waits. */
-    static final Duration SECRET_PATIENCE = Duration.ofSeconds(3);
+    /** After this time, an unreadable Secret counts as missing, so that it blocks only its own peer. */
+    static final Duration SECRET_SYNC_TIMEOUT = Duration.ofSeconds(3);
 
     private record SecretWatch(Informers informers, ObjectCache<Secret> cache, long since) {}
 
@@ -40,7 +45,11 @@ final class BgpCaches {
     private final ObjectCache<BFDProfile> profiles;
     private final Map<String, SecretWatch> secrets = new HashMap<>();
 
-    /** @param onChange runs on the client's thread */
+    /**
+     * Declares the caches.
+     *
+     * @param onChange runs on the client's thread
+     */
     BgpCaches(KubernetesClient client, String namespace, Runnable onChange) {
         this.client = client;
         this.namespace = namespace;
@@ -60,7 +69,16 @@ final class BgpCaches {
         return peers.get(namespace + "/" + name).map(ObjectRef::of);
     }
 
-    /** Empty while something has yet to be read. */
+    /** Returns a reference to the BGP object that a {@code ConfigProblem} names. */
+    Optional<ObjectRef> find(String description) {
+        return Stream.of(peers.all(), advertisements.all(), communities.all(), profiles.all())
+                .<MetallbResource>flatMap(List::stream)
+                .filter(resource -> resource.describe().equals(description))
+                .findFirst()
+                .map(ObjectRef::of);
+    }
+
+    /** Returns the objects, or empty until all caches are synced. */
     Optional<BgpObjects> objects() {
         if (!informers.synced()) {
             return Optional.empty();
@@ -69,7 +87,7 @@ final class BgpCaches {
         watchSecrets(all.stream().flatMap(peer -> peer.secretName().stream()).collect(Collectors.toSet()));
         Map<String, BgpObjects.PasswordSecret> passwords = new HashMap<>();
         for (SecretWatch watch : secrets.values()) {
-            if (!watch.cache().synced() && System.nanoTime() - watch.since() < SECRET_PATIENCE.toNanos()) {
+            if (!watch.cache().synced() && System.nanoTime() - watch.since() < SECRET_SYNC_TIMEOUT.toNanos()) {
                 return Optional.empty();
             }
             watch.cache().forEach(secret -> passwords.put(secret.getMetadata().getName(), password(secret)));
@@ -84,17 +102,18 @@ final class BgpCaches {
             }
         });
         secrets.keySet().retainAll(names);
-        // What cannot be a name is a Secret that does not exist.
+        // An invalid name is treated as a Secret that does not exist.
         names.stream()
                 .filter(name -> name.matches("[a-z0-9][a-z0-9.-]*"))
                 .forEach(name -> secrets.computeIfAbsent(name, this::watchSecret));
     }
 
     private SecretWatch watchSecret(String name) {
-        Informers one = new Informers(client);
-        ObjectCache<Secret> cache = one.add(Selection.one(namespace, name, Secret.class), _ -> onChange.run());
-        one.start(onChange);
-        return new SecretWatch(one, cache, System.nanoTime());
+        Informers secretInformers = new Informers(client);
+        ObjectCache<Secret> cache =
+                secretInformers.add(Selection.one(namespace, name, Secret.class), _ -> onChange.run());
+        secretInformers.start(onChange);
+        return new SecretWatch(secretInformers, cache, System.nanoTime());
     }
 
     private static BgpObjects.PasswordSecret password(Secret secret) {

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.bgp.peering;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.bgp.routes.Route;
 import dev.metallbj.speaker.bgp.state.Session;
 import java.io.Closeable;
@@ -17,63 +18,76 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** Runs the sessions of this node, from the first {@link #apply} until none is left. Methods are for any thread and return at once. */
+/**
+ * Runs this node's sessions from the first {@link #apply} until none is left. The methods are thread-safe, and only
+ * {@link #awaitEnd} blocks.
+ */
 public final class SessionLoop {
     /**
-     * What the sessions are to be from now on.
+     * The desired state of the sessions.
      *
-     * @param changes routes that may differ from before; all of them if there is a new peer
-     * @param depreferred whether routers should use other nodes first
-     * @param nodeIdentifier as {@link Session} takes it
+     * @param changes the routes that may have changed, or all routes if there is a new peer
+     * @param depreferred whether routers should prefer other nodes
+     * @param nodeIdentifier the default BGP identifier; see {@link Session}
      */
     public record Plan(List<Peer> peers, Map<Cidr, Route> changes, boolean depreferred, int nodeIdentifier) {}
 
     private final Selector selector;
-    private final Peering.Shared shared;
+    private final SessionDriver.Shared shared;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Map<String, Peering> peerings = new HashMap<>();
+    private final Map<String, SessionDriver> drivers = new HashMap<>();
     private boolean ending;
 
-    /** @param onFailure is told when the loop has ended by a fault of its own */
+    /**
+     * Starts the loop's thread.
+     *
+     * @param onFailure called if an unexpected exception ends the loop
+     */
     public SessionLoop(PeerMetrics metrics, PeerListener listener, Consumer<Throwable> onFailure) throws IOException {
         selector = Selector.open();
-        shared = new Peering.Shared(selector, this::execute, new BfdPaths(selector, metrics), metrics, listener);
+        shared = new SessionDriver.Shared(
+                selector,
+                this::execute,
+                WorkThreads.onDemand("bgp-addresses", 1),
+                new BfdSessionManager(selector, metrics),
+                metrics,
+                listener);
         thread = Thread.ofPlatform()
                 .daemon()
                 .name("bgp-sessions")
-                .uncaughtExceptionHandler((_, fault) -> onFailure.accept(fault))
+                .uncaughtExceptionHandler((_, e) -> onFailure.accept(e))
                 .start(this::run);
     }
 
-    /** A plan without peers ends the loop. */
+    /** Applies a plan. A plan without peers ends the loop. */
     public void apply(Plan plan) {
         execute(() -> {
             if (!ending) {
-                follow(plan, System.nanoTime());
+                applyPlan(plan, System.nanoTime());
             }
         });
     }
 
-    /** An interface or address has changed: who waits to dial does it now. */
-    public void dialSoon() {
-        execute(() -> peerings.values().forEach(one -> one.session.dialSoon(System.nanoTime())));
+    /** Retries waiting sessions immediately and updates next hops, after an interface or address has changed. */
+    public void linksChanged() {
+        execute(() -> drivers.values().forEach(driver -> driver.linksChanged(System.nanoTime())));
     }
 
     /**
-     * Ends all sessions without losing traffic, and then the loop.
+     * Closes all sessions without losing traffic, and then ends the loop.
      *
-     * @param isReplaced whether another speaker follows on this node
-     * @param drain for routers to move traffic to other nodes
+     * @param isReplaced whether another speaker will run on this node
+     * @param drain the time that routers get to move traffic to other nodes
      */
     public void leave(boolean isReplaced, Duration drain) {
         execute(() -> {
             ending = true;
-            peerings.values().forEach(one -> one.leave(isReplaced, drain, System.nanoTime()));
+            drivers.values().forEach(driver -> driver.leave(isReplaced, drain, System.nanoTime()));
         });
     }
 
-    /** Waits until the loop has ended; returns whether it has. */
+    /** Waits for the loop to end, and returns whether it has. */
     public boolean awaitEnd(Duration limit) throws InterruptedException {
         return thread.join(limit);
     }
@@ -83,52 +97,54 @@ public final class SessionLoop {
         selector.wakeup();
     }
 
-    private void follow(Plan plan, long now) {
+    private void applyPlan(Plan plan, long now) {
         ending = plan.peers().isEmpty();
-        // Those that go are ended first: a new name may stand for the same router.
-        Map<String, Peering> gone = new HashMap<>(peerings);
-        plan.peers().forEach(peer -> gone.remove(peer.name()));
-        gone.forEach((name, peering) -> {
-            peering.session.remove();
-            peering.turn(now);
-            peerings.remove(name);
+        // Close removed peers first, because a new peer may be the same router under another name.
+        Map<String, SessionDriver> removed = new HashMap<>(drivers);
+        plan.peers().forEach(peer -> removed.remove(peer.name()));
+        removed.forEach((name, driver) -> {
+            driver.session.remove();
+            driver.process(now);
+            drivers.remove(name);
         });
         for (Peer peer : plan.peers()) {
-            Peering peering = peerings.computeIfAbsent(
-                    peer.name(), _ -> new Peering(new Session(peer, plan.nodeIdentifier(), Math::random, now), shared));
-            peering.configure(peer, now);
-            peering.session.deprefer(plan.depreferred());
+            SessionDriver driver = drivers.computeIfAbsent(
+                    peer.name(),
+                    _ -> new SessionDriver(new Session(peer, plan.nodeIdentifier(), Math::random, now), shared));
+            driver.configure(peer, now);
+            driver.session.deprefer(plan.depreferred());
             plan.changes()
-                    .forEach((prefix, route) -> peering.session.route(
+                    .forEach((prefix, route) -> driver.session.route(
                             prefix, Optional.ofNullable(route.byPeer().get(peer.name()))));
         }
     }
 
     private void run() {
         try (selector) {
-            while (!ending || !peerings.isEmpty()) {
+            while (!ending || !drivers.isEmpty()) {
                 await();
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     task.run();
                 }
-                // Timers are judged by a time before which all was read: our own pause is no router's silence.
+                // Read the clock before the sockets, so that a pause of this process is not mistaken for a router
+                // timeout.
                 long now = System.nanoTime();
                 selector.selectNow(key -> ((Runnable) key.attachment()).run());
                 shared.bfd().tick(now);
-                peerings.values().removeIf(one -> one.turn(now));
+                drivers.values().removeIf(driver -> driver.process(now));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private void await() throws IOException {
         long due = shared.bfd().nextDue();
-        for (Peering peering : peerings.values()) {
-            due = Math.min(due, peering.nextDue());
+        for (SessionDriver driver : drivers.values()) {
+            due = Math.min(due, driver.nextDue());
         }
         long now = System.nanoTime();
-        // selectNow may have taken the wake-up of a task.
+        // Check the queue, because selectNow may have consumed a task's wakeup.
         if (due > now && tasks.isEmpty()) {
             selector.select(_ -> {}, due == Long.MAX_VALUE ? 0 : Math.ceilDiv(due - now, 1_000_000));
         }
@@ -138,7 +154,7 @@ public final class SessionLoop {
         try {
             channel.close();
         } catch (IOException _) {
-            // Linux releases the descriptor all the same.
+            // Linux releases the descriptor anyway.
         }
     }
 }

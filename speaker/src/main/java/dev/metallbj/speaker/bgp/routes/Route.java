@@ -6,33 +6,44 @@ import dev.metallbj.config.bgp.Peer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * What each peer is told about one prefix.
+ * The attributes of one prefix for each peer.
  *
- * @param byPeer by the name of the BGPPeer; one that is missing does not get the prefix
- * @param clashing the advertisements behind it, if they give one peer different local preferences; else none
+ * @param byPeer the attributes by BGPPeer name; other peers do not get the prefix
+ * @param conflicting the prefix's advertisements if they set different local preferences for one peer, otherwise empty
  */
-public record Route(Map<String, PathAttributes> byPeer, List<String> clashing) {
+public record Route(Map<String, PathAttributes> byPeer, List<String> conflicting) {
     public Route {
         byPeer = Map.copyOf(byPeer);
-        clashing = List.copyOf(clashing);
+        conflicting = List.copyOf(conflicting);
     }
 
-    /** Communities are united, and the highest local preference wins. */
-    static Route of(IpFamily family, List<Advertisement> advertisements, List<Peer> peers) {
+    /**
+     * Merges advertisements: the route has all of their communities and the highest local preference.
+     *
+     * @param ready names of the advertisements with a Service behind the prefix that is not draining. A peer that gets
+     *     the route from none of them gets it at the lowest preference.
+     */
+    static Route of(IpFamily family, List<Advertisement> advertisements, Set<String> ready, List<Peer> peers) {
         Map<String, PathAttributes> byPeer = new HashMap<>();
-        boolean clash = false;
+        boolean conflict = false;
         for (Advertisement advertisement : advertisements) {
             PathAttributes own = PathAttributes.of(advertisement);
             for (Peer peer : peers) {
                 if (advertisement.isFor(peer.name()) && peer.carries(family)) {
-                    clash |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();
+                    conflict |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();
                     byPeer.merge(peer.name(), own, PathAttributes::merge);
                 }
             }
         }
+        byPeer.replaceAll((peer, attributes) ->
+                advertisements.stream().anyMatch(ad -> ad.isFor(peer) && ready.contains(ad.name()))
+                        ? attributes
+                        : attributes.depreferred());
         return new Route(
-                byPeer, clash ? advertisements.stream().map(Advertisement::name).toList() : List.of());
+                byPeer,
+                conflict ? advertisements.stream().map(Advertisement::name).toList() : List.of());
     }
 }

@@ -17,28 +17,30 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides whether this node announces a Service. There is no election: every node that can serve an address announces it.
+ * Decides whether this node announces a Service. There is no election: every node that can serve an IP announces it.
  *
- * @param pools the configuration that has them
- * @param node this one
+ * @param pools the configuration that contains the pools
+ * @param node this node
  */
 public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean ignoreExcludeLabel) {
     /**
-     * The first reason against it, or what to announce.
+     * Returns what to announce, or the first reason not to.
      *
-     * @param before what is announced of it now: that outlives its pool, because the controller leaves the Service its addresses while a pool is replaced
+     * @param before the Service's current announcement. It survives the deletion of its pool, because the Service keeps
+     *     its IPs while a pool is replaced.
      */
     public RouteDecision decide(ServiceView service, Optional<Announce> before) {
         Optional<String> pool = Placement.of(pools, service.ips()).map(Placement::pool);
         if (pool.isPresent()) {
-            return decide(service, pool.get(), one -> one.pools().contains(pool.get()));
+            return decide(
+                    service, pool.get(), advertisement -> advertisement.pools().contains(pool.get()));
         }
         if (before.isEmpty() || !before.get().ips().equals(service.ips())) {
             return new Withhold("ipNotAllowed");
         }
         List<String> kept =
                 before.get().advertisements().stream().map(Advertisement::name).toList();
-        return decide(service, before.get().pool(), one -> kept.contains(one.name()));
+        return decide(service, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
     }
 
     private RouteDecision decide(ServiceView service, String pool, Predicate<Advertisement> isOfPool) {
@@ -47,7 +49,8 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         if (matching.isEmpty()) {
             return new Withhold("notOwner");
         }
-        matching.removeIf(one -> !LabelSelector.anyOrNone(one.serviceSelectors(), service.labels()));
+        matching.removeIf(
+                advertisement -> !LabelSelector.anyOrNone(advertisement.serviceSelectors(), service.labels()));
         if (matching.isEmpty()) {
             return new Withhold("noMatchingAdvertisement");
         }
@@ -63,7 +66,22 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         if (!service.endpoints().anyServing()) {
             return new Withhold("noEndpoints");
         }
-        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching));
+        boolean draining = service.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
+                && !service.endpoints().readyNodes().contains(node.name());
+        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching), draining);
+    }
+
+    /**
+     * Returns the Service's IP that gets no route because its advertisements have peers on this node, but none of them
+     * carries its family. Every peer carries a family, so at most one family is affected.
+     */
+    public Optional<IpAddress> uncarriedIp(Announce announce) {
+        List<Peer> peers = config.peers().stream()
+                .filter(peer -> announce.advertisements().stream().anyMatch(ad -> ad.isFor(peer.name())))
+                .toList();
+        return announce.ips().stream()
+                .filter(ip -> !peers.isEmpty() && peers.stream().noneMatch(peer -> peer.carries(ip.family())))
+                .findFirst();
     }
 
     private List<String> peers(List<IpAddress> ips, List<Advertisement> advertisements) {

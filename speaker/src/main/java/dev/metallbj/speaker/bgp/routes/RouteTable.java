@@ -16,31 +16,37 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The routes that follow from the announced Services. Several may be behind one prefix, by a shared address or an aggregate: it stays until the last is
- * gone. A change of one Service costs the same however many there are.
+ * Derives the routes from the announced Services. With a shared IP or an aggregate, several Services use one prefix,
+ * which stays until the last of them is gone. The cost of changing one Service does not depend on the number of
+ * Services.
  */
 public final class RouteTable {
-    private record Origin(IpFamily family, Set<String> advertisements) {}
+    private record Use(String advertisement, boolean draining) {}
+
+    private record Origin(IpFamily family, Set<Use> uses) {}
 
     private final Map<String, Announce> services = new HashMap<>();
 
-    /** How many addresses each advertisement, by name, has put behind a prefix. The inner maps are immutable, which makes them small. */
-    private final Map<Cidr, Map<String, Integer>> uses = new HashMap<>();
+    /** Counts the IPs behind each prefix for each use. The inner maps are immutable, because those are smaller. */
+    private final Map<Cidr, Map<Use, Integer>> uses = new HashMap<>();
 
-    /** Thousands of prefixes share a few routes. */
+    /** Caches routes, because thousands of prefixes share a few of them. */
     private final Map<Origin, Route> routes = new HashMap<>();
 
     private Set<Cidr> changed = new HashSet<>();
     private BgpConfig config = BgpConfig.EMPTY;
 
-    /** Every prefix counts as changed. All Services have to be {@link #put} anew before the changes are taken. */
+    /**
+     * Sets the configuration and marks every prefix as changed. Call {@link #put} for all Services before
+     * {@link #takeChanges}.
+     */
     public void configure(BgpConfig next) {
         config = next;
         routes.clear();
         changed.addAll(uses.keySet());
     }
 
-    /** namespace/name of each announced Service; a view. */
+    /** Returns a view of the namespace/name of each announced Service. */
     public Set<String> services() {
         return Collections.unmodifiableSet(services.keySet());
     }
@@ -63,7 +69,7 @@ public final class RouteTable {
         }
     }
 
-    /** The prefixes that may have changed since the last call; one that is gone has a route for no peer. */
+    /** Returns the prefixes that may have changed since the last call. A removed prefix has a route without peers. */
     public Map<Cidr, Route> takeChanges() {
         Map<Cidr, Route> changes = HashMap.newHashMap(changed.size());
         changed.forEach(prefix -> changes.put(prefix, route(prefix)));
@@ -71,18 +77,19 @@ public final class RouteTable {
         return changes;
     }
 
-    /** The names of advertisements that disagree about the local preference of one of these routes. */
-    public Set<String> clashing(Announce announce) {
+    /** Returns the names of the advertisements that set different local preferences for one of the Service's routes. */
+    public Set<String> conflicting(Announce announce) {
         Set<String> names = new TreeSet<>();
-        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).clashing()));
+        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).conflicting()));
         return names;
     }
 
     private void count(Announce announce, int step) {
         forEachPrefix(announce, (prefix, advertisement) -> {
-            Map<String, Integer> counts = new HashMap<>(uses.getOrDefault(prefix, Map.of()));
-            counts.merge(advertisement, step, Integer::sum);
-            counts.remove(advertisement, 0);
+            Use use = new Use(advertisement, announce.draining());
+            Map<Use, Integer> counts = new HashMap<>(uses.getOrDefault(prefix, Map.of()));
+            counts.merge(use, step, Integer::sum);
+            counts.remove(use, 0);
             if (counts.isEmpty()) {
                 uses.remove(prefix);
             } else {
@@ -103,13 +110,24 @@ public final class RouteTable {
     private Route route(Cidr prefix) {
         Origin origin = new Origin(
                 prefix.base().family(), uses.getOrDefault(prefix, Map.of()).keySet());
-        return routes.computeIfAbsent(
-                origin,
-                _ -> Route.of(
-                        origin.family(),
-                        config.advertisements().stream()
-                                .filter(one -> origin.advertisements().contains(one.name()))
-                                .toList(),
-                        config.peers()));
+        return routes.computeIfAbsent(origin, this::compute);
+    }
+
+    private Route compute(Origin origin) {
+        Set<String> all = new HashSet<>();
+        Set<String> ready = new HashSet<>();
+        for (Use use : origin.uses()) {
+            all.add(use.advertisement());
+            if (!use.draining()) {
+                ready.add(use.advertisement());
+            }
+        }
+        return Route.of(
+                origin.family(),
+                config.advertisements().stream()
+                        .filter(ad -> all.contains(ad.name()))
+                        .toList(),
+                ready,
+                config.peers());
     }
 }

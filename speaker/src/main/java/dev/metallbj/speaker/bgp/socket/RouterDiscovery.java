@@ -14,10 +14,13 @@ import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/** Finds the router of an unnumbered link by its router advertisements (RFC 4861 section 6), and lets it find this node the same way. Blocks. */
+/**
+ * Discovers the router on an unnumbered link from its router advertisements (RFC 4861 section 6), and sends one so that
+ * the router discovers this node. The methods block.
+ */
 final class RouterDiscovery {
-    /** FRR advertises every 10 s. */
-    private static final Duration PATIENCE = Duration.ofSeconds(12);
+    /** FRR sends a router advertisement every 10 s. */
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(12);
 
     private static final int SOCK_RAW = 3;
     private static final int IPPROTO_ICMPV6 = 58;
@@ -31,7 +34,7 @@ final class RouterDiscovery {
 
     private RouterDiscovery() {}
 
-    /** The router's link-local address, with the interface as its scope. */
+    /** Returns the router's link-local address, scoped to the interface. */
     static InetAddress find(String link) throws IOException {
         NetworkInterface found = NetworkInterface.getByName(link);
         if (found == null) {
@@ -47,7 +50,7 @@ final class RouterDiscovery {
             options.set("hop limit", IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 255);
             options.set("multicast loop", IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0);
             options.set("time-out", SOL_SOCKET, SO_RCVTIMEO, struct(16).putLong(0, 1));
-            // All its fields are zero, the router lifetime too: nobody takes this node for a default router.
+            // All fields are zero, including the router lifetime, so no host uses this node as a default router.
             send(fd, ADVERTISEMENT, ADVERTISEMENT_BYTES, "ff02::1");
             send(fd, SOLICITATION, 8, "ff02::2");
             return await(fd, found);
@@ -70,11 +73,11 @@ final class RouterDiscovery {
         ByteBuffer message = struct(64);
         ByteBuffer sender = struct(SOCKADDR_BYTES);
         ByteBuffer senderLength = struct(4).putInt(0, SOCKADDR_BYTES);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + DISCOVERY_TIMEOUT.toNanos();
         while (System.nanoTime() - end < 0 && !Thread.currentThread().isInterrupted()) {
             long length = SystemCalls.recvfrom(fd, message, message.capacity(), 0, sender, senderLength);
-            boolean ofAnotherSpeaker = length == ADVERTISEMENT_BYTES && message.getInt(4) == 0;
-            if (length >= ADVERTISEMENT_BYTES && message.get(0) == ADVERTISEMENT && !ofAnotherSpeaker) {
+            boolean fromAnotherSpeaker = length == ADVERTISEMENT_BYTES && message.getInt(4) == 0;
+            if (length >= ADVERTISEMENT_BYTES && message.get(0) == ADVERTISEMENT && !fromAnotherSpeaker) {
                 byte[] bytes = new byte[16];
                 sender.get(8, bytes);
                 InetAddress router = Inet6Address.getByAddress(null, bytes, link.getIndex());

@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What this side offers on one connection, and what follows from the router's answer (RFC 4271 section 6.2). */
-record Handshake(Peer peer, LocalEnd local, Open ours) {
+/** Builds the OPEN for one connection and validates the router's OPEN (RFC 4271 section 6.2). */
+record Handshake(Peer peer, LocalEndpoint local, Open ours) {
     /**
-     * Makes our OPEN.
+     * Builds the local OPEN.
      *
-     * @param nodeIdentifier for a connection without any IPv4 address
+     * @param nodeIdentifier the BGP identifier to use if the interface has no IPv4 address
      */
-    static Handshake of(Peer peer, LocalEnd local, int nodeIdentifier, List<Capability> capabilities) {
+    static Handshake of(Peer peer, LocalEndpoint local, int nodeIdentifier, List<Capability> capabilities) {
         int identifier = peer.routerId()
                 .filter(id -> id.isV4() && id.v4Bits() != 0)
                 .or(local::v4)
@@ -38,10 +38,9 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                 new Open(peer.localAsn(), (int) peer.timers().hold().toSeconds(), identifier, capabilities));
     }
 
-    static List<Capability> capabilities(Peer peer, LocalEnd local, boolean restarted) {
+    static List<Capability> capabilities(Peer peer, LocalEndpoint local, List<IpFamily> families, boolean restarted) {
         List<Capability> all = new ArrayList<>();
-        // Always both: BIRD 2.0.12 hangs when a family is missing after a graceful restart.
-        for (IpFamily family : IpFamily.values()) {
+        for (IpFamily family : families) {
             all.add(new Capability.Multiprotocol(Optional.of(family)));
         }
         all.add(new Capability.FourOctetAsn(peer.localAsn()));
@@ -55,7 +54,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
         return all;
     }
 
-    Agreement accept(Open theirs) throws BadMessageException {
+    NegotiatedParameters accept(Open theirs) throws BadMessageException {
         boolean internal = theirs.asn() == ours.asn();
         checkAsn(theirs.asn(), internal);
         if (theirs.identifier() == 0 || internal && theirs.identifier() == ours.identifier()) {
@@ -72,6 +71,12 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                             + theirs.holdSeconds()
                             + " s: set it to at least 3 s on the router");
         }
+        return negotiate(theirs);
+    }
+
+    /** Returns what both OPEN messages have in common, with next hops from the current local addresses. */
+    NegotiatedParameters negotiate(Open theirs) {
+        boolean internal = theirs.asn() == ours.asn();
         Predicate<Class<? extends Capability>> both = kind -> ours.has(kind) && theirs.has(kind);
         List<IpFamily> families = Arrays.stream(IpFamily.values())
                 .filter(one -> ours.offers(one) && theirs.offers(one))
@@ -86,7 +91,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                                 family, ours.asn(), internal, both.test(Capability.FourOctetAsn.class), nextHop));
             }
         }
-        return new Agreement(
+        return new NegotiatedParameters(
                 Duration.ofSeconds(Math.min(ours.holdSeconds(), theirs.holdSeconds())),
                 families,
                 writers,
@@ -108,7 +113,17 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
         }
     }
 
-    /** What a NOTIFICATION of the router means, and what to change. */
+    private String capabilityRemedy() {
+        if (peer.families().size() > 1) {
+            return "enable both IPv4 and IPv6 unicast for this neighbor on the router, or use one BGPPeer for each family";
+        }
+        return "enable " + peer.families().getFirst() + " unicast for this neighbor on the router"
+                + (peer.disableMp()
+                        ? ", and remove disableMP if the router requires both families"
+                        : "; the speaker tries both with and without the other family");
+    }
+
+    /** Explains a NOTIFICATION from the router and suggests a fix. */
     String explain(Notification notification, int routes) {
         String meaning = switch (notification.error()) {
             case BAD_ASN ->
@@ -124,8 +139,7 @@ record Handshake(Peer peer, LocalEnd local, Open ours) {
                 "the router does not support capabilities; the next attempt omits them and carries only"
                         + " IPv4 routes";
             case UNSUPPORTED_CAPABILITY ->
-                "the router reported an unsupported capability: enable IPv4 or IPv6 unicast for this"
-                        + " neighbor on the router";
+                "the router rejected the capabilities in the OPEN message: " + capabilityRemedy();
             case HOLD_TIMER_EXPIRED ->
                 "the router received nothing from this node within the hold time: check the link, or"
                         + " increase holdTime";

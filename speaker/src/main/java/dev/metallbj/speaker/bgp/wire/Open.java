@@ -9,14 +9,15 @@ import dev.metallbj.speaker.bgp.wire.Capability.RouteRefresh;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The first message of each side (RFC 4271 section 4.2).
+ * An OPEN message, which each side sends first (RFC 4271 section 4.2).
  *
- * @param asn that of the capability, where there is one
- * @param capabilities without the unknown ones
+ * @param asn the ASN, taken from the four-octet capability if there is one
+ * @param capabilities the recognized capabilities
  */
 public record Open(long asn, int holdSeconds, int identifier, List<Capability> capabilities) {
     private static final byte VERSION = 4;
@@ -42,21 +43,21 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         return capabilities.stream().anyMatch(kind::isInstance);
     }
 
-    /** Who names no family at all speaks IPv4. */
+    /** Returns whether the sender offers the family. An OPEN without a multiprotocol capability implies IPv4. */
     public boolean offers(IpFamily family) {
         return has(Multiprotocol.class)
                 ? capabilities.contains(new Multiprotocol(Optional.of(family)))
                 : family == IpFamily.IPV4;
     }
 
-    /** An ASN where there is room for two octets only (RFC 6793 section 4.2.2). */
+    /** Returns the ASN for a two-octet field, or AS_TRANS if it does not fit (RFC 6793 section 4.2.2). */
     static short twoOctets(long asn) {
         return asn > 0xffff ? AS_TRANS : (short) asn;
     }
 
     public Message message() {
         ByteBuffer all = ByteBuffer.allocate(253);
-        capabilities.forEach(one -> write(one, all));
+        capabilities.forEach(item -> write(item, all));
         int length = all.position();
         ByteBuffer body = ByteBuffer.allocate(12 + length);
         body.put(VERSION).putShort(twoOctets(asn)).putShort((short) holdSeconds).putInt(identifier);
@@ -68,33 +69,37 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         return new Message(MessageType.OPEN, body.flip());
     }
 
-    private static void write(Capability capability, ByteBuffer out) {
+    private void write(Capability capability, ByteBuffer out) {
         switch (capability) {
-            case Multiprotocol one ->
+            case Multiprotocol item ->
                 out.put(MULTIPROTOCOL)
                         .put((byte) 4)
-                        .putInt(one.family().map(Unicast::word).orElse(0));
+                        .putInt(item.family().map(UnicastFamilies::word).orElse(0));
             case RouteRefresh _ -> out.put(ROUTE_REFRESH).put((byte) 0);
             case ExtendedNextHop _ ->
                 out.put(EXTENDED_NEXT_HOP)
                         .put((byte) 6)
-                        .putInt(Unicast.word(IpFamily.IPV4))
-                        .putShort(Unicast.afi(IpFamily.IPV6));
-            case GracefulRestart one -> {
-                out.put(GRACEFUL_RESTART).put((byte) 10).putShort((short)
-                        ((one.restarted() ? RESTARTED : 0) | one.seconds()));
-                for (IpFamily family : IpFamily.values()) {
-                    out.putShort(Unicast.afi(family)).put(Unicast.SAFI).put(FORWARDING);
+                        .putInt(UnicastFamilies.word(IpFamily.IPV4))
+                        .putShort(UnicastFamilies.afi(IpFamily.IPV6));
+            case GracefulRestart item -> {
+                List<IpFamily> families =
+                        Arrays.stream(IpFamily.values()).filter(this::offers).toList();
+                out.put(GRACEFUL_RESTART).put((byte) (2 + 4 * families.size())).putShort((short)
+                        ((item.restarted() ? RESTARTED : 0) | item.seconds()));
+                for (IpFamily family : families) {
+                    out.putShort(UnicastFamilies.afi(family))
+                            .put(UnicastFamilies.SAFI)
+                            .put(FORWARDING);
                 }
             }
-            case FourOctetAsn one -> out.put(FOUR_OCTET_ASN).put((byte) 4).putInt((int) one.asn());
+            case FourOctetAsn item -> out.put(FOUR_OCTET_ASN).put((byte) 4).putInt((int) item.asn());
         }
     }
 
     /**
-     * Reads an OPEN; whether its values are acceptable is the session's to say.
+     * Parses an OPEN. The session validates its values.
      *
-     * @throws BadMessageException for another version, an unknown parameter, or lengths that do not add up
+     * @throws BadMessageException if the version is wrong, a parameter is unknown or the lengths are inconsistent
      */
     public static Open read(Message message) throws BadMessageException {
         ByteBuffer body = message.body();
@@ -115,8 +120,8 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
                     Notification.of(ErrorCode.MALFORMED_OPEN),
                     "the router sent an OPEN with inconsistent length fields");
         }
-        for (Capability one : capabilities) {
-            if (one instanceof FourOctetAsn(long wide)) {
+        for (Capability item : capabilities) {
+            if (item instanceof FourOctetAsn(long wide)) {
                 asn = wide;
             }
         }
@@ -124,7 +129,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
     }
 
     private static List<Capability> readParameters(ByteBuffer body) throws BadMessageException {
-        // RFC 9072 section 2
+        // The parameters may have extended lengths (RFC 9072 section 2).
         boolean extended = body.get(body.position()) != 0 && body.get(body.position() + 1) == EXTENDED_LENGTH;
         ByteBuffer parameters = value(body.position(body.position() + (extended ? 2 : 0)), extended);
         if (body.hasRemaining()) {
@@ -148,18 +153,19 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
 
     private static void readCapability(byte code, ByteBuffer value, List<Capability> found) {
         switch (code) {
-            case MULTIPROTOCOL -> found.add(new Multiprotocol(Unicast.family(value.getInt() & ~0xff00)));
+            case MULTIPROTOCOL -> found.add(new Multiprotocol(UnicastFamilies.family(value.getInt() & ~0xff00)));
             case ROUTE_REFRESH -> found.add(new RouteRefresh());
             case EXTENDED_NEXT_HOP -> {
                 while (value.hasRemaining()) {
                     int routes = value.getInt();
-                    if (value.getShort() == Unicast.afi(IpFamily.IPV6) && routes == Unicast.word(IpFamily.IPV4)) {
+                    if (value.getShort() == UnicastFamilies.afi(IpFamily.IPV6)
+                            && routes == UnicastFamilies.word(IpFamily.IPV4)) {
                         found.add(new ExtendedNextHop());
                     }
                 }
             }
             case GRACEFUL_RESTART -> {
-                // Routers from before the RFC send it empty.
+                // Routers that predate the RFC send an empty value.
                 int word = value.remaining() < 2 ? 0 : value.getChar();
                 found.add(new GracefulRestart((word & RESTARTED) != 0, word & RESTART_TIME));
             }
@@ -168,7 +174,7 @@ public record Open(long asn, int holdSeconds, int identifier, List<Capability> c
         }
     }
 
-    /** Takes a length and so many bytes. */
+    /** Consumes a length field and returns the value that follows it. */
     private static ByteBuffer value(ByteBuffer from, boolean twoOctetLength) {
         int length = twoOctetLength ? from.getChar() : Byte.toUnsignedInt(from.get());
         ByteBuffer value = from.slice(from.position(), length);

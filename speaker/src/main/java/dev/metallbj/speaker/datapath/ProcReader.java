@@ -1,0 +1,70 @@
+package dev.metallbj.speaker.datapath;
+
+import dev.metallbj.speaker.datapath.judgement.KernelRoutes;
+import dev.metallbj.speaker.datapath.judgement.KernelSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the kernel parameters and routes of this process's network namespace. Thread-safe. */
+public final class ProcReader {
+    /** The mount point of procfs. */
+    public static final Path PROC = Path.of("/proc");
+
+    /** Limits the memory used on a node with a very large routing table. */
+    private static final int MAX_ROUTES = 10_000;
+
+    private static final String ALL = "all";
+
+    private final Path proc;
+
+    public ProcReader(Path proc) {
+        this.proc = proc;
+    }
+
+    /**
+     * Returns the settings of an interface, or harmless values if they cannot be read, for example because it was
+     * deleted.
+     */
+    KernelSettings settings(String interfaceName) {
+        return new KernelSettings(
+                effective(interfaceName, "arp_ignore", KernelSettings.HARMLESS.arpIgnore()),
+                effective(interfaceName, "rp_filter", KernelSettings.HARMLESS.rpFilter()));
+    }
+
+    /** Reads the IPv4 main table and the IPv6 tables. A table that cannot be read counts as empty. */
+    public KernelRoutes routes() {
+        return KernelRoutes.parse(lines("self/net/route"), ByteOrder.nativeOrder())
+                .withIpv6(lines("self/net/ipv6_route"));
+    }
+
+    private List<String> lines(String file) {
+        try (Stream<String> lines = Files.lines(proc.resolve(file), StandardCharsets.ISO_8859_1)) {
+            return lines.limit(MAX_ROUTES).toList();
+        } catch (IOException | UncheckedIOException _) {
+            return List.of();
+        }
+    }
+
+    private int effective(String interfaceName, String parameter, int otherwise) {
+        Optional<Integer> ofAll = value(ALL, parameter);
+        Optional<Integer> own = value(interfaceName, parameter);
+        return ofAll.isPresent() && own.isPresent() ? Math.max(ofAll.get(), own.get()) : otherwise;
+    }
+
+    private Optional<Integer> value(String interfaceName, String parameter) {
+        Path file = proc.resolve("sys/net/ipv4/conf").resolve(interfaceName).resolve(parameter);
+        try {
+            return Optional.of(Integer.valueOf(
+                    Files.readString(file, StandardCharsets.US_ASCII).strip()));
+        } catch (IOException | NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+}
