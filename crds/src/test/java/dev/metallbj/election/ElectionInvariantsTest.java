@@ -85,10 +85,6 @@ final class ElectionInvariantsTest {
             return new Cluster(nodes, live, up, rules, advertisements, moved);
         }
 
-        Cluster withHome(HomeNode home) {
-            return new Cluster(nodes, live, up, rules, advertisements, service.withHome(Optional.of(home)));
-        }
-
         Cluster under(RuleSet others) {
             return new Cluster(nodes, live, up, others, advertisements, service);
         }

@@ -70,7 +70,7 @@ class HomesIT {
     }
 
     private static boolean goesByHomes(Program speaker) {
-        return speaker.process().logTail(1_000).contains("election rule set 3 is now in effect");
+        return speaker.process().logTail(1_000).contains("election rule set 4 is now in effect");
     }
 
     private static void awaitAgreement(Product product, List<Integer> shares) {

@@ -6,6 +6,7 @@ import dev.metallbj.speaker.packet.Claim;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -137,7 +138,7 @@ public final class Inbox {
 
     /** Passes on the claims that did not wake the loop. They arrived at some time since the previous call. */
     void drainObserved(Consumer<Claim> target) {
-        for (Target key : observed.keySet()) {
+        for (Target key : List.copyOf(observed.keySet())) {
             Optional.ofNullable(observed.remove(key)).ifPresent(target);
         }
     }
