@@ -103,7 +103,7 @@ public final class Inbox {
      * Whether anything was said since {@link #read}. What is inside does not count: a turn that cannot use it yet, because it is fenced or the caches
      * are not read, leaves it there, and must not be repeated at once for it.
      */
-    boolean hasNews() {
+    public boolean hasNews() {
         return news;
     }
 

@@ -62,8 +62,7 @@ final class NdpFuzzTest {
                 assertEquals(
                         isClaim(packet)
                                 && !packet.source().equals(NODE)
-                                && (packet.target().equals(OURS)
-                                        || packet.message() instanceof Message.Advertisement),
+                                && (packet.target().equals(OURS) || packet.message() instanceof Message.Advertisement),
                         claimed,
                         packet::toString);
                 claim.ifPresent(one -> assertEquals(packet.target(), one.ip()));

@@ -36,12 +36,11 @@ final class GossipNetwork implements VirtualNetwork {
 
     @Override
     public boolean send(InetAddress from, InetAddress to, Runnable arrival) {
-        Port source = node(from).managementPort();
-        Node receiver = node(to);
-        return source.segment().send(source, receiver.managementPort(), Traffic.GOSSIP, () -> {
-            receiver.kernel().learn(source);
-            arrival.run();
-        });
+        Node sender = node(from);
+        Port source = sender.managementPort();
+        Port destination = node(to).managementPort();
+        sender.kernel().resolve(source, destination);
+        return source.segment().send(source, destination, Traffic.GOSSIP, arrival);
     }
 
     @Override

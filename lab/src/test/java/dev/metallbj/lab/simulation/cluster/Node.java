@@ -60,7 +60,12 @@ public final class Node {
         for (Segment segment : cluster.segments()) {
             Port port = segment.addPort(name, number, true);
             port.onFrame(frame -> receive(port, frame));
-            port.onCarrierChange(this::updateLinks);
+            port.onCarrierChange(() -> {
+                if (port.equals(managementPort())) {
+                    kernel.flush();
+                }
+                updateLinks();
+            });
             ports.add(port);
         }
         updateLinks();
@@ -98,7 +103,7 @@ public final class Node {
         Runnable restoreStack = killAll();
         Runnable restorePower = hold(Condition.POWER_OFF);
         List<Runnable> cables = ports.stream().map(Port::disconnect).toList();
-        kernel.flush();
+
         return () -> {
             restorePower.run();
             cables.forEach(Runnable::run);

@@ -179,7 +179,11 @@ public final class SpeakerProcess {
     /** Wakes the announcer after a scheduling latency, which orders the speakers differently for each seed. */
     void wake() {
         inbox.wake();
-        if (lastWake != scheduler.now()) {
+        wakeForNews();
+    }
+
+    private void wakeForNews() {
+        if (inbox.hasNews() && lastWake != scheduler.now()) {
             lastWake = scheduler.now();
             announcerAlarm.ringBy(scheduler.now() + latency());
         }
@@ -212,6 +216,7 @@ public final class SpeakerProcess {
                 () -> runAndWake(() -> {
                     handOverUntil = scheduler.now() + HAND_OVER_TIMEOUT;
                     announcer.leave(isReplaced);
+                    inbox.wake();
                 }));
     }
 
@@ -225,20 +230,21 @@ public final class SpeakerProcess {
     }
 
     private void synced() {
+        inbox.clusterChanged();
         gossip.podsChanged();
         gossip.nodesChanged();
     }
 
     private boolean offer(Claim claim) {
         boolean taken = inbox.offer(claim);
-        wake();
+        wakeForNews();
         return taken;
     }
 
     private void runAndWake(Runnable action) {
         run(() -> {
             action.run();
-            wake();
+            wakeForNews();
         });
     }
 
@@ -275,7 +281,7 @@ public final class SpeakerProcess {
             scheduler.after(LEAVE_TIME, () -> run(node::speakerExited));
         } else {
             // A turn takes time, so a loop that is always due does not stop the clock.
-            announcerAlarm.ringBy(Math.max(due, scheduler.now()) + 100_000);
+            announcerAlarm.ringBy((inbox.hasNews() ? scheduler.now() : Math.max(due, scheduler.now())) + 100_000);
         }
     }
 }

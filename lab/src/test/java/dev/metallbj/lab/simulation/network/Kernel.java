@@ -4,15 +4,15 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A node's Linux kernel: it replies for the node's own addresses and keeps the neighbor table. */
 public final class Kernel {
     private final List<Port> ports;
-    private final SortedMap<IpAddress, MacAddress> neighbors = new TreeMap<>();
+    private final Map<IpAddress, MacAddress> neighbors = new HashMap<>();
 
     public Kernel(List<Port> ports) {
         this.ports = ports;
@@ -39,12 +39,15 @@ public final class Kernel {
         return ports.stream().anyMatch(any -> ip.equals(any.address(IpFamily.IPV4)));
     }
 
-    /** Records a host with which the node has exchanged IPv4 packets. */
-    public void learn(Port neighbor) {
-        neighbors.put(neighbor.address(IpFamily.IPV4), neighbor.mac());
+    /** Resolves the destination of an IPv4 packet. ARP succeeds even if a firewall then drops the packet. */
+    public void resolve(Port from, Port neighbor) {
+        IpAddress ip = neighbor.address(IpFamily.IPV4);
+        if (!neighbors.containsKey(ip) && from.segment().connects(from, neighbor, Traffic.CLIENT)) {
+            neighbors.put(ip, neighbor.mac());
+        }
     }
 
-    /** Empties the table, as a reboot or the loss of carrier does. */
+    /** Empties the table, as the loss of carrier does. */
     public void flush() {
         neighbors.clear();
     }
