@@ -5,20 +5,46 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.encoder.EncoderBase;
-import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
-/** One log event as one line of JSON, in the key order of behaviour 10. Holds no state, so any thread may encode. */
+/** Encodes a log event as one line of JSON, in the key order of behaviour 10. Thread-safe. */
 final class JsonEncoder extends EncoderBase<ILoggingEvent> {
 
-    /** More than this says nothing new and fills the node's disk when an error repeats. */
+    /** Longer stack traces add little, and fill the node's disk when an error repeats. */
     private static final int MAX_FRAMES = 30;
 
     private static final int MAX_CAUSES = 5;
 
     private static final byte[] NOTHING = new byte[0];
+
+    /** RFC 3339 in UTC, always with milliseconds. */
+    private static final DateTimeFormatter TIMESTAMP =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
+    /** All threads share one set of buffers. By default, each thread that has ever logged would keep its own. */
+    private static final JsonFactory JSON = new JsonFactoryBuilder()
+            .recyclerPool(JsonRecyclerPools.newBoundedPool(1))
+            .characterEscapes(new TerminalSafeEscapes())
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
 
     @Override
     public byte[] headerBytes() {
@@ -32,23 +58,64 @@ final class JsonEncoder extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        JsonText json = new JsonText(256);
-        json.open('{');
-        json.key("level").string(level(event.getLevel()));
-        json.key("ts").timestamp(Instant.ofEpochMilli(event.getTimeStamp()));
-        json.key("msg").string(event.getFormattedMessage());
-        List<KeyValuePair> pairs = event.getKeyValuePairs();
-        if (pairs != null) {
-            for (KeyValuePair pair : pairs) {
-                json.key(pair.key).value(pair.value);
+        ByteArrayOutputStream line = new ByteArrayOutputStream(256);
+        try (JsonGenerator json = JSON.createGenerator(line)) {
+            json.writeStartObject();
+            json.writeStringField("level", level(event.getLevel()));
+            json.writeStringField("ts", TIMESTAMP.format(Instant.ofEpochMilli(event.getTimeStamp())));
+            json.writeStringField("msg", event.getFormattedMessage());
+            List<KeyValuePair> pairs = event.getKeyValuePairs();
+            if (pairs != null) {
+                for (KeyValuePair pair : pairs) {
+                    writeField(json, pair.key, pair.value);
+                }
             }
+            json.writeStringField("logger", simpleName(event.getLoggerName()));
+            IThrowableProxy thrown = event.getThrowableProxy();
+            if (thrown != null) {
+                json.writeStringField("error", stack(thrown));
+            }
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        json.key("logger").string(simpleName(event.getLoggerName()));
-        IThrowableProxy thrown = event.getThrowableProxy();
-        if (thrown != null) {
-            json.key("error").string(stack(thrown));
+        line.write('\n');
+        return line.toByteArray();
+    }
+
+    private static void writeField(JsonGenerator json, String name, @Nullable Object value) throws IOException {
+        json.writeFieldName(name);
+        writeValue(json, value);
+    }
+
+    /** Writes numbers, booleans, maps, iterables and object arrays as their JSON types, and the rest as strings. */
+    private static void writeValue(JsonGenerator json, @Nullable Object value) throws IOException {
+        switch (value) {
+            case null -> json.writeNull();
+            case Double number -> json.writeNumber(number);
+            case Float number -> json.writeNumber(number);
+            case Number number -> json.writeNumber(number.toString());
+            case Boolean bool -> json.writeBoolean(bool);
+            case Optional<?> optional -> writeValue(json, optional.orElse(null));
+            // A Path is an Iterable of Paths, which would recurse forever.
+            case Path path -> json.writeString(path.toString());
+            case Object[] items -> writeValue(json, Arrays.asList(items));
+            case Iterable<?> items -> {
+                json.writeStartArray();
+                for (Object item : items) {
+                    writeValue(json, item);
+                }
+                json.writeEndArray();
+            }
+            case Map<?, ?> members -> {
+                json.writeStartObject();
+                for (Map.Entry<?, ?> member : members.entrySet()) {
+                    writeField(json, String.valueOf(member.getKey()), member.getValue());
+                }
+                json.writeEndObject();
+            }
+            default -> json.writeString(value.toString());
         }
-        return json.close('}').newline().toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private static String level(Level level) {
@@ -66,13 +133,13 @@ final class JsonEncoder extends EncoderBase<ILoggingEvent> {
 
     private static String stack(IThrowableProxy thrown) {
         StringBuilder text = new StringBuilder();
-        IThrowableProxy one = thrown;
-        for (int causes = 0; one != null && causes <= MAX_CAUSES; causes++, one = one.getCause()) {
-            text.append(causes == 0 ? "" : "\ncaused by ").append(one.getClassName());
-            if (one.getMessage() != null) {
-                text.append(": ").append(one.getMessage());
+        IThrowableProxy current = thrown;
+        for (int causes = 0; current != null && causes <= MAX_CAUSES; causes++, current = current.getCause()) {
+            text.append(causes == 0 ? "" : "\ncaused by ").append(current.getClassName());
+            if (current.getMessage() != null) {
+                text.append(": ").append(current.getMessage());
             }
-            frames(text, one.getStackTraceElementProxyArray());
+            frames(text, current.getStackTraceElementProxyArray());
         }
         return text.toString();
     }

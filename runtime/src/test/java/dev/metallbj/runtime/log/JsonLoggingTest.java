@@ -85,6 +85,14 @@ class JsonLoggingTest {
     }
 
     @Test
+    void charactersThatATerminalInterpretsAreEscaped() {
+        JsonLogging.start(LogLevel.INFO, out);
+        OURS.info("\u001b \u007f \u009b \u202e \uD83D ä");
+        assertTrue(text().contains("\"msg\":\"\\u001b \\u007f \\u009b \\u202e \\ud83d ä\""), text());
+        assertTrue(text().matches(".*\"ts\":\"[0-9-]{10}T[0-9:]{8}\\.\\d{3}Z\".*\n"), text());
+    }
+
+    @Test
     void anExceptionIsOneBoundedField() throws Exception {
         JsonLogging.start(LogLevel.INFO, out);
         OURS.error("failed", new IllegalStateException("outer", deep(500)));
