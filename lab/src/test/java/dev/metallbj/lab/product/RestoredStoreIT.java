@@ -8,6 +8,8 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.StoreCopy;
 import dev.metallbj.lab.program.LogLine;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,6 +25,8 @@ class RestoredStoreIT {
 
     /** More than the API server makes by itself while it starts. */
     private static final int LOST_CHANGES = 600;
+
+    private static final String STALE_CACHE = "metallb_k8s_client_cache_stale_bool";
 
     @Test
     void whatTheSnapshotHasIsServedAndWhatItHasNotIsFree() {
@@ -43,6 +47,12 @@ class RestoredStoreIT {
 
             lab.apiServer().stop();
             lab.apiServer().restoreStore(snapshot);
+            for (Program speaker : product.speakers()) {
+                speaker.awaitLog(line -> is(line, "cachesStale"), PATIENCE.multipliedBy(2));
+                assertEquals(1, speaker.metrics().value(STALE_CACHE).orElseThrow());
+                assertTrue(speaker.isReady() && speaker.isHealthy());
+            }
+            assertEquals(1, product.answers(late).size(), "speakers announce from their stale caches");
             lab.apiServer().start();
             long restored = lab.apiServer().revision();
 
@@ -52,6 +62,10 @@ class RestoredStoreIT {
             product.awaitAnnouncer(kept, lab.nodes());
             assertTrue(lab.apiServer().revision() < before, "otherwise nothing was tested: " + restored);
             product.speakers().forEach(speaker -> speaker.awaitLog(line -> is(line, "storeWentBack"), PATIENCE));
+            for (Program speaker : product.speakers()) {
+                assertTrue(Await.until(
+                        PATIENCE, () -> speaker.metrics().value(STALE_CACHE).orElseThrow() == 0));
+            }
             LogLine missed = product.controller().awaitLog(line -> is(line, "servicesMissed"), PATIENCE);
             assertEquals("1", missed.field("count"), missed.toString());
         }
