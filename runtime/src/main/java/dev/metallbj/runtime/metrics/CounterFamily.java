@@ -1,7 +1,9 @@
 package dev.metallbj.runtime.metrics;
 
-import java.io.IOException;
-import java.io.Writer;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 
 /**
  * The counters of one name. A series is exported from its creation, so create it at 0 before its first event: otherwise
@@ -10,31 +12,34 @@ import java.io.Writer;
  */
 public final class CounterFamily extends Family<Counter> {
 
-    CounterFamily(Shape shape) {
-        super(shape);
+    CounterFamily(MetricDescriptor descriptor, MeterRegistry registry) {
+        super(descriptor, registry);
     }
 
     /**
-     * The counter with these label values, made at the first call. Callers on a hot path keep it: {@link Counter#increment} allocates nothing.
+     * Returns the counter with these label values, and creates it if needed. Callers on a hot path should keep it.
      *
      * @param labelValues in the order of the declared label names
      */
     public Counter series(String... labelValues) {
-        return series.computeIfAbsent(key(labelValues), ignored -> new Counter());
-    }
-
-    /** Makes the series disappear; a handle kept by a caller counts on unseen. No effect when there is none. */
-    public void remove(String... labelValues) {
-        series.remove(key(labelValues));
+        return getOrCreate(Counter::new, labelValues);
     }
 
     @Override
-    boolean isShown(String key, Counter one) {
-        return one.value() > 0 || !shape().labels().contains("ip");
+    boolean omitsZero() {
+        return descriptor().labels().contains("ip");
     }
 
     @Override
-    void write(Writer text, String key, Counter one) throws IOException {
-        line(text, "", key, Long.toString(one.value()));
+    long value(Counter counter) {
+        return counter.value();
+    }
+
+    @Override
+    Meter register(MeterRegistry registry, Tags tags, Counter counter) {
+        return FunctionCounter.builder(descriptor().name(), counter, Counter::value)
+                .description(descriptor().help())
+                .tags(tags)
+                .register(registry);
     }
 }

@@ -1,61 +1,102 @@
 package dev.metallbj.runtime.metrics;
 
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.io.IOException;
 import java.io.Writer;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 
-/** The series of one name, by their label values. Sorted, so that two scrapes of the same state are the same text. */
-abstract sealed class Family<S> permits GaugeFamily, CounterFamily, HistogramFamily {
+/**
+ * The gauges or counters of one name, by label values. Each series is either registered with Micrometer or written by
+ * {@link #writeTo}. Thread-safe.
+ */
+abstract sealed class Family<S> permits GaugeFamily, CounterFamily {
 
-    private final Shape shape;
-    final ConcurrentSkipListMap<String, S> series = new ConcurrentSkipListMap<>();
+    private final MetricDescriptor descriptor;
+    private final Optional<MeterRegistry> registry;
 
-    Family(Shape shape) {
-        this.shape = shape;
+    /** Sorted, so that two scrapes of the same state are identical. */
+    private final ConcurrentSkipListMap<String, S> series = new ConcurrentSkipListMap<>();
+
+    private final Map<String, Meter> meters = new HashMap<>();
+
+    Family(MetricDescriptor descriptor, MeterRegistry registry) {
+        this.descriptor = descriptor;
+        this.registry = descriptor.suitsMicrometer() ? Optional.of(registry) : Optional.empty();
     }
 
-    /** The key under which the series with these label values is kept. */
-    String key(String... labelValues) {
-        return shape.series(List.of(labelValues));
+    abstract long value(S state);
+
+    /** Registers a meter that reads {@code state}. */
+    abstract Meter register(MeterRegistry registry, Tags tags, S state);
+
+    /** Returns whether a scrape omits the series whose value is 0. */
+    boolean omitsZero() {
+        return false;
     }
 
-    /** Whether a scrape shows the series. */
-    abstract boolean isShown(String key, S one);
-
-    /** Writes the lines of one series. */
-    abstract void write(Writer text, String key, S one) throws IOException;
-
-    Shape shape() {
-        return shape;
+    final MetricDescriptor descriptor() {
+        return descriptor;
     }
 
-    void writeTo(Writer text) throws IOException {
-        boolean first = true;
-        for (Map.Entry<String, S> entry : series.entrySet()) {
-            if (!isShown(entry.getKey(), entry.getValue())) {
-                continue;
-            }
-            if (first) {
-                text.write(shape.header());
-                first = false;
-            }
-            write(text, entry.getKey(), entry.getValue());
+    final S getOrCreate(Supplier<S> factory, String... labelValues) {
+        String key = descriptor.labelText(labelValues);
+        S existing = series.get(key);
+        return existing != null ? existing : create(key, factory.get(), labelValues);
+    }
+
+    private synchronized S create(String key, S state, String... labelValues) {
+        S existing = series.putIfAbsent(key, state);
+        if (existing != null) {
+            return existing;
+        }
+        registry.ifPresent(micrometer -> meters.put(key, register(micrometer, descriptor.tags(labelValues), state)));
+        return state;
+    }
+
+    /** Removes a series from the scrape, if it exists. A caller that still holds its counter can keep using it. */
+    public final synchronized void remove(String... labelValues) {
+        String key = descriptor.labelText(labelValues);
+        series.remove(key);
+        Meter meter = meters.remove(key);
+        if (meter != null) {
+            registry.orElseThrow().remove(meter);
         }
     }
 
-    /**
-     * Writes one line.
-     *
-     * @param suffix of the name, for what a histogram is made of
-     */
-    final void line(Writer text, String suffix, String key, String value) throws IOException {
-        text.write(shape.name());
-        text.write(suffix);
-        text.write(key);
-        text.write(' ');
-        text.write(value);
-        text.write('\n');
+    /** Removes all series from the scrape. */
+    public final synchronized void clear() {
+        series.clear();
+        meters.values().forEach(meter -> registry.orElseThrow().remove(meter));
+        meters.clear();
+    }
+
+    /** Writes the series, unless Micrometer does. */
+    final void writeTo(Writer text) throws IOException {
+        if (registry.isPresent()) {
+            return;
+        }
+        boolean omitsZero = omitsZero();
+        boolean first = true;
+        for (Map.Entry<String, S> entry : series.entrySet()) {
+            long value = value(entry.getValue());
+            if (value == 0 && omitsZero) {
+                continue;
+            }
+            if (first) {
+                text.write(descriptor.header());
+                first = false;
+            }
+            text.append(descriptor.name())
+                    .append(entry.getKey())
+                    .append(' ')
+                    .append(Long.toString(value))
+                    .append('\n');
+        }
     }
 }

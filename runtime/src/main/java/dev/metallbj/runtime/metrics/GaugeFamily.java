@@ -1,42 +1,37 @@
 package dev.metallbj.runtime.metrics;
 
-import java.io.IOException;
-import java.io.Writer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Gauges of one name. A series exists from the first {@link #set} until {@link #remove}. Thread-safe. */
+/** The gauges of one name. A series exists from the first {@link #set} until it is removed. Thread-safe. */
 public final class GaugeFamily extends Family<AtomicLong> {
 
-    GaugeFamily(Shape shape) {
-        super(shape);
+    GaugeFamily(MetricDescriptor descriptor, MeterRegistry registry) {
+        super(descriptor, registry);
     }
 
     /**
-     * Sets the series with these label values.
+     * Sets the value of a series.
      *
      * @param labelValues in the order of the declared label names
      */
     public void set(long value, String... labelValues) {
-        series.computeIfAbsent(key(labelValues), ignored -> new AtomicLong()).set(value);
-    }
-
-    /** Makes the series disappear from the next scrape on; no effect when there is none. */
-    public void remove(String... labelValues) {
-        series.remove(key(labelValues));
-    }
-
-    /** Makes all series disappear. */
-    public void clear() {
-        series.clear();
+        getOrCreate(() -> new AtomicLong(value), labelValues).set(value);
     }
 
     @Override
-    boolean isShown(String key, AtomicLong one) {
-        return true;
+    long value(AtomicLong gauge) {
+        return gauge.get();
     }
 
     @Override
-    void write(Writer text, String key, AtomicLong one) throws IOException {
-        line(text, "", key, Long.toString(one.get()));
+    Meter register(MeterRegistry registry, Tags tags, AtomicLong gauge) {
+        return Gauge.builder(descriptor().name(), gauge, AtomicLong::get)
+                .description(descriptor().help())
+                .tags(tags)
+                .register(registry);
     }
 }

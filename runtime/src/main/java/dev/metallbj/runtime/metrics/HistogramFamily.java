@@ -1,73 +1,44 @@
 package dev.metallbj.runtime.metrics;
 
-import java.io.IOException;
-import java.io.Writer;
-import java.math.BigDecimal;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Histograms of one name, of durations, scraped in seconds. The text has the buckets from the shortest to {@code +Inf}, each counting all
- * that are not longer, then sum and count (text format 0.0.4). A series is always there once made. Thread-safe.
- */
-public final class HistogramFamily extends Family<Histogram> {
+/** The duration histograms of one name, exported in seconds. A series is exported from its creation. Thread-safe. */
+public final class HistogramFamily {
 
-    private static final int NANO_DIGITS = 9;
+    private final MetricDescriptor descriptor;
+    private final MeterRegistry registry;
+    private final Duration[] bounds;
+    private final Map<List<String>, Histogram> series = new ConcurrentHashMap<>();
 
-    private final long[] bounds;
-    private final String[] boundTexts;
-
-    /** @param bounds upper ends of the buckets, ascending */
-    HistogramFamily(Shape shape, List<Duration> bounds) {
-        super(shape);
-        this.bounds = bounds.stream().mapToLong(Duration::toNanos).toArray();
-        for (int i = 1; i < this.bounds.length; i++) {
-            if (this.bounds[i - 1] >= this.bounds[i]) {
-                throw new IllegalArgumentException("metric " + shape.name() + ": bounds " + bounds + " do not ascend");
-            }
+    HistogramFamily(MetricDescriptor descriptor, MeterRegistry registry, List<Duration> bounds) {
+        if (!descriptor.name().endsWith("_seconds")) {
+            throw new IllegalArgumentException("histogram " + descriptor.name() + ": the name must end in _seconds");
         }
-        this.boundTexts = new String[this.bounds.length + 1];
-        for (int i = 0; i < this.bounds.length; i++) {
-            boundTexts[i] = seconds(this.bounds[i]);
+        if (!bounds.equals(bounds.stream().sorted().distinct().toList())) {
+            throw new IllegalArgumentException("histogram " + descriptor.name() + ": " + bounds + " must ascend");
         }
-        boundTexts[this.bounds.length] = "+Inf";
+        this.descriptor = descriptor;
+        this.registry = registry;
+        this.bounds = bounds.toArray(Duration[]::new);
     }
 
     /**
-     * The histogram with these label values, made at the first call. Callers on a hot path keep it: {@link Histogram#observe} allocates
-     * nothing.
+     * Returns the histogram with these label values, and creates it if needed. Callers on a hot path should keep it.
      *
      * @param labelValues in the order of the declared label names
      */
     public Histogram series(String... labelValues) {
-        return series.computeIfAbsent(key(labelValues), ignored -> new Histogram(bounds));
-    }
-
-    @Override
-    boolean isShown(String key, Histogram one) {
-        return true;
-    }
-
-    @Override
-    void write(Writer text, String key, Histogram one) throws IOException {
-        long count = 0;
-        for (int i = 0; i < boundTexts.length; i++) {
-            count += one.in(i);
-            line(text, "_bucket", withBound(key, boundTexts[i]), Long.toString(count));
-        }
-        // Of what was counted above, so that one scrape agrees with itself while others count on.
-        line(text, "_sum", key, seconds(one.sum()));
-        line(text, "_count", key, Long.toString(count));
-    }
-
-    private static String withBound(String key, String bound) {
-        String rest = key.isEmpty() ? "{" : key.substring(0, key.length() - 1) + ",";
-        return rest + "le=\"" + bound + "\"}";
-    }
-
-    private static String seconds(long nanos) {
-        return nanos == 0
-                ? "0"
-                : BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString();
+        return series.computeIfAbsent(
+                List.of(labelValues),
+                _ -> new Histogram(Timer.builder(descriptor.name())
+                        .description(descriptor.help())
+                        .tags(descriptor.tags(labelValues))
+                        .serviceLevelObjectives(bounds)
+                        .register(registry)));
     }
 }

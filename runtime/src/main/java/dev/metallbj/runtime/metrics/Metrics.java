@@ -3,6 +3,7 @@ package dev.metallbj.runtime.metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -10,53 +11,61 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * Everything that one process exposes. Families are declared once at start; their series come and go. Thread-safe.
- */
+/** All metrics of one process. Each family is declared once, and its series can be added and removed. Thread-safe. */
 public final class Metrics {
 
-    /** The content type of every answer, whatever {@code Accept} says (behaviour 9). */
+    /** The content type of every scrape, regardless of the {@code Accept} header (behaviour 9). */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final PrometheusMeterRegistry ordinary = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final ConcurrentSkipListMap<String, Family<?>> families = new ConcurrentSkipListMap<>();
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(
+                    PrometheusConfig.DEFAULT, new PrometheusRegistry(), new MonotonicClock())
+            .throwExceptionOnRegistrationFailure();
+    private final Set<String> names = ConcurrentHashMap.newKeySet();
+    private final Map<String, Family<?>> families = new ConcurrentSkipListMap<>();
     private final List<Runnable> refreshers = new CopyOnWriteArrayList<>();
 
     /**
-     * Declares a family of gauges whose name is scraped as it is given.
+     * Declares a family of gauges. The scrape uses the name exactly as given.
      *
-     * @param labels the label names, in alphabetical order; values are given in the same order
-     * @throws IllegalArgumentException when the name is taken or not legal, or the labels are not in order
+     * @param labels the label names in alphabetical order; values are passed in the same order
+     * @throws IllegalArgumentException if the name is invalid or already declared, or the labels are not in order
      */
     public GaugeFamily gauge(String name, String help, String... labels) {
-        return declare(new GaugeFamily(new Shape(name, help, "gauge", List.of(labels))));
+        GaugeFamily family = new GaugeFamily(declare(name, help, "gauge", labels), registry);
+        families.put(name, family);
+        return family;
     }
 
-    /** Declares a family of counters whose name is scraped as it is given; parameters and errors as for {@link #gauge}. */
+    /** Declares a family of counters. See {@link #gauge} for the parameters and errors. */
     public CounterFamily counter(String name, String help, String... labels) {
-        return declare(new CounterFamily(new Shape(name, help, "counter", List.of(labels))));
+        CounterFamily family = new CounterFamily(declare(name, help, "counter", labels), registry);
+        families.put(name, family);
+        return family;
     }
 
     /**
-     * Declares a family of histograms of durations, scraped in seconds; other parameters and errors as for {@link #gauge}.
+     * Declares a family of duration histograms. See {@link #gauge} for the other parameters and errors.
      *
-     * @param bounds upper ends of the buckets, ascending
+     * @param name must end in {@code _seconds}
+     * @param bounds the upper bounds of the buckets, in ascending order
      */
     public HistogramFamily histogram(String name, String help, List<Duration> bounds, String... labels) {
-        return declare(new HistogramFamily(new Shape(name, help, "histogram", List.of(labels)), bounds));
+        return new HistogramFamily(declare(name, help, "histogram", labels), registry, bounds);
     }
 
     /**
-     * Adds what this process is and what it uses: memory, collections, threads, files, CPU and start time; once.
+     * Adds the build information and the process and JVM metrics. Call it once.
      *
      * @param component {@code controller} or {@code speaker}
-     * @param version of the program
      */
     public void withProcess(String component, String version) {
-        ProcessMeters.bind(ordinary);
+        ProcessMeters.bind(registry);
         gauge(
                         "metallb_build_info",
                         "Always 1, labeled with the component, its version and the Java runtime version",
@@ -71,30 +80,30 @@ public final class Metrics {
         refreshers.add(task);
     }
 
-    /** For ordinary meters, which Micrometer may rename to its conventions. Their names must not begin with {@code metallb}. */
-    public MeterRegistry ordinary() {
-        return ordinary;
+    MeterRegistry registry() {
+        return registry;
     }
 
     /**
-     * Writes one scrape in text format 0.0.4. Streams: nothing of the size of the whole is held in memory.
+     * Writes one scrape in text format 0.0.4. The families with many series are streamed.
      *
-     * @throws IOException when the reader of the stream is gone
+     * @throws IOException if the client has disconnected
      */
     public void writeTo(OutputStream stream) throws IOException {
         refreshers.forEach(Runnable::run);
-        ordinary.scrape(stream, "text/plain");
         Writer text = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
+        MicrometerText.write(registry.scrape(), text);
         for (Family<?> family : families.values()) {
             family.writeTo(text);
         }
         text.flush();
     }
 
-    private <F extends Family<?>> F declare(F family) {
-        if (families.putIfAbsent(family.shape().name(), family) != null) {
-            throw new IllegalArgumentException("metric " + family.shape().name() + " is declared twice");
+    private MetricDescriptor declare(String name, String help, String type, String... labels) {
+        MetricDescriptor descriptor = new MetricDescriptor(name, help, type, List.of(labels));
+        if (!names.add(name)) {
+            throw new IllegalArgumentException("metric " + name + " is declared twice");
         }
-        return family;
+        return descriptor;
     }
 }

@@ -85,27 +85,71 @@ class MetricsTest {
                 metallb_memberlist_probe_rtt_seconds_bucket{le="0.0005"} 1
                 metallb_memberlist_probe_rtt_seconds_bucket{le="0.02"} 2
                 metallb_memberlist_probe_rtt_seconds_bucket{le="+Inf"} 3
-                metallb_memberlist_probe_rtt_seconds_sum 1.501000001
                 metallb_memberlist_probe_rtt_seconds_count 3
+                metallb_memberlist_probe_rtt_seconds_sum 1.501000001
                 """, scrape());
         assertEquals(3, one.count());
     }
 
     @Test
     void histogramsWithLabelsAreOneBlock() {
-        HistogramFamily rounds = metrics.histogram("h", "Help.", List.of(Duration.ofSeconds(10)), "way");
+        HistogramFamily rounds =
+                metrics.histogram("metallb_h_seconds", "Help.", List.of(Duration.ofSeconds(10)), "way");
         rounds.series("tcp").observe(1);
         rounds.series("udp");
         ExpositionText text = ExpositionText.parse(scrape());
-        assertEquals(1.0, text.value("h_bucket{way=\"tcp\",le=\"10\"}"));
-        assertEquals(1e-9, text.value("h_sum{way=\"tcp\"}"));
-        assertEquals(0.0, text.value("h_sum{way=\"udp\"}"), "a histogram is there before its first value");
+        assertEquals(1.0, text.value("metallb_h_seconds_bucket{way=\"tcp\",le=\"10\"}"));
+        assertEquals(1e-9, text.value("metallb_h_seconds_sum{way=\"tcp\"}"));
+        assertEquals(
+                0.0, text.value("metallb_h_seconds_sum{way=\"udp\"}"), "a histogram is there before its first value");
+    }
+
+    @Test
+    void micrometerHoldsConventionalFamiliesAndTheirTextIsUnchanged() {
+        GaugeFamily members = metrics.gauge("metallb_members", "A \"help\" \\.", "state");
+        members.set(3, "a\"b\\c\nd le=\"1.0");
+        members.set(1, "dead");
+        metrics.counter("metallb_bytes_total", "Help.").series().add(12_345_678_900L);
+        metrics.counter("metallb_sent", "Help.").series();
+        metrics.gauge("metallb_sessions_total", "Help.").set(2);
+        metrics.gauge("metallb_in_use", "Help.", "pool").set(4, "green");
+        members.remove("dead");
+
+        assertEquals(
+                List.of("metallb_bytes_total", "metallb_members"),
+                metrics.registry().getMeters().stream()
+                        .map(meter -> meter.getId().getName())
+                        .sorted()
+                        .toList());
+        assertEquals("""
+                # HELP metallb_bytes_total Help.
+                # TYPE metallb_bytes_total counter
+                metallb_bytes_total 12345678900
+                # HELP metallb_members A "help" \\\\.
+                # TYPE metallb_members gauge
+                metallb_members{state="a\\"b\\\\c\\nd le=\\"1.0"} 3
+                # HELP metallb_in_use Help.
+                # TYPE metallb_in_use gauge
+                metallb_in_use{pool="green"} 4
+                # HELP metallb_sent Help.
+                # TYPE metallb_sent counter
+                metallb_sent 0
+                # HELP metallb_sessions_total Help.
+                # TYPE metallb_sessions_total gauge
+                metallb_sessions_total 2
+                """, scrape());
+
+        members.clear();
+        assertFalse(scrape().contains("metallb_members"), scrape());
+        members.set(5, "dead");
+        System.gc(); // Micrometer refers to the values only weakly.
+        assertTrue(scrape().contains("metallb_members{state=\"dead\"} 5\n"), scrape());
     }
 
     @Test
     void boundsAscend() {
         List<Duration> bounds = List.of(Duration.ofMillis(2), Duration.ofMillis(2));
-        assertThrows(IllegalArgumentException.class, () -> metrics.histogram("h", "Help.", bounds));
+        assertThrows(IllegalArgumentException.class, () -> metrics.histogram("metallb_h_seconds", "Help.", bounds));
     }
 
     @Test
