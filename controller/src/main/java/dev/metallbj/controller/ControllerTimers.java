@@ -1,6 +1,6 @@
 package dev.metallbj.controller;
 
-import dev.metallbj.controller.service.ServicePlanner;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import java.time.Duration;
 
 /**

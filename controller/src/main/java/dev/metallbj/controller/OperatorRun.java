@@ -1,7 +1,7 @@
 package dev.metallbj.controller;
 
-import dev.metallbj.controller.service.ReconcilerThread;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.runtime.kubernetes.Listings;
 import dev.metallbj.runtime.kubernetes.TrimmedStore;
 import dev.metallbj.runtime.kubernetes.model.Service;

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -31,6 +32,8 @@ class ArchitectureTest {
         "dev.metallbj.memberlist.state..",
         "dev.metallbj.controller.allocator..",
         "dev.metallbj.controller.home.choice..",
+        "dev.metallbj.controller.service.plan..",
+        "dev.metallbj.controller.service.state..",
         "dev.metallbj.controller.lease.state..",
         "dev.metallbj.controller.status.check..",
         "dev.metallbj.controller.status.model..",
@@ -128,6 +131,10 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("lab")
             .whereLayer("lab")
             .mayNotBeAccessedByAnyLayer();
+
+    @ArchTest
+    static final ArchRule servicePackagesHaveNoCycles =
+            slices().matching("dev.metallbj.controller.service.(*)..").should().beFreeOfCycles();
 
     /** A library of its own, for any program. */
     @ArchTest

@@ -3,6 +3,7 @@ package dev.metallbj.controller.service;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.SpeakerWatch;
 import dev.metallbj.controller.home.choice.HomeMoveTracker;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.runtime.kubernetes.Causes;
 import java.time.Duration;
 import java.util.HashSet;

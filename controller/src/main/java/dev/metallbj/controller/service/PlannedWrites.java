@@ -1,6 +1,12 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.Plan;
+import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWrites;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.HashMap;
 import java.util.Map;

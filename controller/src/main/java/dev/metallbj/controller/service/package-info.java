@@ -1,9 +1,9 @@
 /**
- * What to do about one Service: its status, its pool annotation, its events.
+ * Assigns IPs to Services. {@code AssignmentLoop.reconcile} shows the whole flow for one Service: {@code request} reads
+ * it, {@code plan} allocates, {@code state} chooses the home node, {@code write} updates the status, and {@code report}
+ * emits Events and logs.
  *
- * <p>Owns: the rules by which a Service keeps, loses and gets addresses ({@link dev.metallbj.controller.service.ServicePlanner}), and which
- * Services wait for what. The planner and its values are pure and run on the reconciler's thread; what carries plans out is the edge. Must
- * not know: how pools hold addresses (the allocator's business). Source: behaviour 2, 3, 4 and 12.
+ * <p>This package connects those steps to JOSDK and to leader election. It runs on the reconciler thread.
  */
 @NullMarked
 package dev.metallbj.controller.service;

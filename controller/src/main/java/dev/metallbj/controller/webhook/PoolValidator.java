@@ -4,7 +4,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.service.ServicePlanner;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.webhook.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
 import dev.metallbj.controller.webhook.PoolChangeImpact.LostIps;

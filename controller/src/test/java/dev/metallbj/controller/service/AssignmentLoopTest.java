@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.Views.onlyOnRequest;
-import static dev.metallbj.controller.service.Views.pool;
+import static dev.metallbj.controller.service.plan.Views.onlyOnRequest;
+import static dev.metallbj.controller.service.plan.Views.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.report.PendingServices;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWrites;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.Metrics;
 import java.util.ArrayList;

@@ -1,12 +1,15 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.Views.pool;
-import static dev.metallbj.controller.service.Views.svc;
+import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.Views.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.service.plan.Plan;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.request.AssignedCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.Views.pool;
+import static dev.metallbj.controller.service.plan.Views.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +11,13 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.NodeFacts;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.plan.Views;
+import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

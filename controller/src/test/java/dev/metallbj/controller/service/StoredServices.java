@@ -2,6 +2,14 @@ package dev.metallbj.controller.service;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.controller.service.watch.KnownServices;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWriter;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerStatus;

@@ -1,5 +1,7 @@
 package dev.metallbj.controller.service;
 
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerStatus;
@@ -11,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Services as the watch delivers them. */
-final class TestServices {
+public final class TestServices {
 
     private TestServices() {}
 
     /** In namespace {@code shop}, with these addresses in its status. */
-    static Service service(String name, String uid, int resourceVersion, String... ips) {
+    public static Service service(String name, String uid, int resourceVersion, String... ips) {
         Service service = new Service();
         service.setMetadata(new ObjectMetaBuilder()
                 .withNamespace("shop")
@@ -34,7 +36,7 @@ final class TestServices {
     }
 
     /** The same, with the annotation that says which pool the address is from. */
-    static Service fromPool(String pool, Service service) {
+    public static Service fromPool(String pool, Service service) {
         service.setMetadata(new ObjectMetaBuilder(service.getMetadata())
                 .withAnnotations(Map.of(ServiceAnnotations.ALLOCATED_FROM, pool))
                 .build());
@@ -42,7 +44,7 @@ final class TestServices {
     }
 
     /** The same, with our condition in its status. */
-    static Service saying(AssignedCondition condition, Service service) {
+    public static Service saying(AssignedCondition condition, Service service) {
         service.setStatus(new ServiceStatus(
                 service.getStatus().loadBalancer(),
                 List.of(new Condition(

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.status.check;
 
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.service.UnknownAnnotation;
+import dev.metallbj.controller.service.request.UnknownAnnotation;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.ProblemCode;

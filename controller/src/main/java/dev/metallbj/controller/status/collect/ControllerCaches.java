@@ -3,8 +3,8 @@ package dev.metallbj.controller.status.collect;
 import dev.metallbj.controller.home.ImageProcessors;
 import dev.metallbj.controller.home.SpeakerWatch;
 import dev.metallbj.controller.pool.ConfigSource;
-import dev.metallbj.controller.service.NodeAddresses;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.model.Service;
 

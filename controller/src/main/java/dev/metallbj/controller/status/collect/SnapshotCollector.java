@@ -5,7 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.service.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;

@@ -1,0 +1,147 @@
+package dev.metallbj.controller.service.plan;
+
+import dev.metallbj.config.Blanks;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.service.request.RequestedAddresses;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.StoredState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Reads and formats the current and previous IPs of a Service, newest first (behaviour 3.5). The status and the
+ * condition are trusted. The annotation may have been copied from another Service, so it counts only for pools that the
+ * Service could use anyway, unless it names this Service. Pure.
+ */
+public final class AddressHistory {
+    /** The number of IPs per family. They take at most 167 characters. */
+    static final int KEPT = 3;
+
+    private static final int MAX_ENTRIES_READ = 20;
+
+    /** The longest IP, plus whitespace. */
+    private static final int MAX_ENTRY_LENGTH = 60;
+
+    /** Starts the last entry of an annotation that names its Service. Earlier releases skip that entry. */
+    private static final String OWNER_PREFIX = ",for=";
+
+    private AddressHistory() {}
+
+    /** Returns the IPs that the Service may get back. */
+    static List<IpAddress> of(ServiceView service, Allocator allocator) {
+        return merge(service, address -> isAvailableAnyway(service, address, allocator));
+    }
+
+    /** Returns the history to store when the status lists the IPs {@code now}; empty if there never was an IP. */
+    public static String after(List<String> now, ServiceView service, Allocator allocator) {
+        // An annotation that starts with the IPs in the status was written by an earlier release for this Service. Its
+        // IPs from pools that do not exist at the moment are kept, because those pools can return.
+        boolean isMigrated = startsWith(service.state().historyAnnotation().orElse(""), service.ingress());
+        Set<IpAddress> all = new LinkedHashSet<>(addresses(now));
+        all.addAll(merge(
+                service,
+                address -> isAvailableAnyway(service, address, allocator)
+                        || isMigrated && allocator.poolOf(List.of(address)).isEmpty()));
+        return newest(all).stream().map(IpAddress::toString).collect(Collectors.joining(","));
+    }
+
+    /** Returns whether these IPs, of which there must be at least one, are the newest entries of the history. */
+    public static boolean startsWith(String history, List<String> ips) {
+        return !ips.isEmpty() && (history + ",").startsWith(String.join(",", ips) + ",");
+    }
+
+    /** Returns the annotation without the entry that names a Service. */
+    public static String withoutOwner(String annotation) {
+        int owner = annotation.indexOf(OWNER_PREFIX);
+        return owner < 0 ? annotation : annotation.substring(0, owner);
+    }
+
+    /**
+     * Returns the annotation for this history. It names the Service if a restore from the annotation alone would
+     * otherwise not give the IPs back, for example after {@code autoAssign} was turned off for their pool.
+     */
+    public static String annotation(String history, ServiceView service, Allocator allocator) {
+        boolean needsOwner = allocator
+                .assignment(service.key())
+                .map(assignment -> !assignment.addresses().stream()
+                        .allMatch(address -> isAvailableAnyway(service, address, allocator)))
+                .orElseGet(() -> namesOwner(service));
+        return needsOwner ? history + OWNER_PREFIX + service.key() : history;
+    }
+
+    private static boolean namesOwner(ServiceView service) {
+        return service.state()
+                .historyAnnotation()
+                .filter(text -> text.endsWith(OWNER_PREFIX + service.key()))
+                .isPresent();
+    }
+
+    private static boolean isAvailableAnyway(ServiceView service, IpAddress address, Allocator allocator) {
+        Optional<String> pool = allocator.poolOf(List.of(address));
+        return pool.isPresent()
+                && (allocator.assignsAutomatically(pool.get(), service.applicant())
+                        || pool.get().equals(service.annotations().addressPool())
+                        || pool.equals(service.annotations().formerlyFrom())
+                        || RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)
+                                && requested.contains(address));
+    }
+
+    private static List<IpAddress> merge(ServiceView service, Predicate<IpAddress> acceptsFromAnnotation) {
+        StoredState state = service.state();
+        List<IpAddress> stored = parse(state.history().orElse(""));
+        List<IpAddress> annotated = parse(state.historyAnnotation().orElse(""));
+        if (!namesOwner(service)) {
+            annotated.removeIf(acceptsFromAnnotation.negate());
+        }
+        Set<IpAddress> all = new LinkedHashSet<>(addresses(service.ingress()));
+        if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
+            all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.
+        }
+        all.addAll(stored);
+        all.addAll(annotated);
+        return newest(all);
+    }
+
+    /** Skips entries that are not IPs. */
+    private static List<IpAddress> parse(String history) {
+        List<IpAddress> addresses = new ArrayList<>();
+        int start = 0;
+        for (int entry = 0; entry < MAX_ENTRIES_READ && start < history.length(); entry++) {
+            int comma = history.indexOf(',', start);
+            int end = comma < 0 ? history.length() : comma;
+            if (end - start <= MAX_ENTRY_LENGTH) {
+                IpAddress.tryParse(Blanks.trim(history.substring(start, end))).ifPresent(addresses::add);
+            }
+            start = end + 1;
+        }
+        return addresses;
+    }
+
+    private static List<IpAddress> addresses(List<String> texts) {
+        List<IpAddress> addresses = new ArrayList<>(texts.size());
+        for (String text : texts) {
+            IpAddress.tryParse(text).ifPresent(addresses::add);
+        }
+        return addresses;
+    }
+
+    private static List<IpAddress> newest(Collection<IpAddress> all) {
+        List<IpAddress> newest = new ArrayList<>(all.size());
+        int v4 = 0;
+        int v6 = 0;
+        for (IpAddress address : all) {
+            if (address.family() == IpFamily.IPV4 ? v4++ < KEPT : v6++ < KEPT) {
+                newest.add(address);
+            }
+        }
+        return newest;
+    }
+}

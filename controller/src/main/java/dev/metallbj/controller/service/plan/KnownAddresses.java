@@ -1,0 +1,114 @@
+package dev.metallbj.controller.service.plan;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.Allocation;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.Applicant;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.Families;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives a Service what it is known to have had, each address by itself (behaviour 4.2): a wish, for which the allocator's rules hold as for any
+ * other. Changes the allocator, also where it finds nothing in the end.
+ */
+final class KnownAddresses {
+    private final Allocator allocator;
+    private final Applicant applicant;
+    private final String pool;
+    private final List<IpAddress> known;
+
+    /**
+     * Tries nothing yet.
+     *
+     * @param pool that the Service asks for; empty = any
+     * @param known in the order in which they are tried
+     */
+    KnownAddresses(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> known) {
+        this.allocator = allocator;
+        this.applicant = applicant;
+        this.pool = pool;
+        this.known = List.copyOf(known);
+    }
+
+    /**
+     * As many as these families ask for, the first of them known.
+     *
+     * @param current what the Service has now: whoever would like two keeps one of these rather than be given two others
+     */
+    Optional<Assignment> take(Families families, List<IpAddress> current) {
+        if (!families.wantsBoth()) {
+            return takeOne(families);
+        }
+        if (families.preferDual()) {
+            Optional<Assignment> kept = takeOne(families, current);
+            if (kept.isPresent()) {
+                return Optional.of(second(kept.get()) instanceof Assignment both ? both : kept.get());
+            }
+        }
+        for (IpAddress first : known) {
+            Optional<Assignment> one = take(first);
+            if (one.isPresent() && second(one.get()) instanceof Assignment both) {
+                return Optional.of(inOrderOfFamilies(both));
+            }
+        }
+        return families.preferDual() ? takeOne(families) : Optional.empty();
+    }
+
+    /** As much of it as the Service may have again and nothing new, so that nobody else is given it. */
+    void reserve(Families families) {
+        takeOne(families).filter(_ -> families.wantsBoth()).ifPresent(this::knownSecond);
+    }
+
+    /** The first one that the Service may have, alone. */
+    Optional<Assignment> takeOne(Families families) {
+        return takeOne(families, known);
+    }
+
+    private Optional<Assignment> takeOne(Families families, List<IpAddress> addresses) {
+        for (IpAddress address : addresses) {
+            Optional<Assignment> one = families.wants(address.family()) ? take(address) : Optional.empty();
+            if (one.isPresent()) {
+                return one;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Adds the other family to the only address, from the same pool: one that the Service had, or else any. */
+    Allocation second(Assignment one) {
+        Optional<Assignment> both = knownSecond(one);
+        return both.isPresent()
+                ? both.get()
+                : allocator.additional(applicant, one.addresses().getFirst(), one.pool());
+    }
+
+    private Optional<Assignment> knownSecond(Assignment one) {
+        IpAddress first = one.addresses().getFirst();
+        for (IpAddress other : known) {
+            if (other.family() != first.family()
+                    && allocator.assign(applicant, List.of(first, other)) instanceof Assignment both) {
+                return Optional.of(both);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Assignment> take(IpAddress address) {
+        List<IpAddress> one = List.of(address);
+        boolean asked = pool.isEmpty() || allocator.poolOf(one).equals(Optional.of(pool));
+        return asked && allocator.assign(applicant, one) instanceof Assignment taken
+                ? Optional.of(taken)
+                : Optional.empty();
+    }
+
+    /** As two are written that are given together. */
+    private Assignment inOrderOfFamilies(Assignment both) {
+        if (both.addresses().getFirst().isV4()) {
+            return both;
+        }
+        return allocator.assign(applicant, both.addresses().reversed()) instanceof Assignment turned ? turned : both;
+    }
+}

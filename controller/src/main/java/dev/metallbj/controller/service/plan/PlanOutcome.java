@@ -1,0 +1,154 @@
+package dev.metallbj.controller.service.plan;
+
+import static dev.metallbj.controller.service.request.ServiceEvent.warning;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.PendingReason;
+import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a {@link PlanningPass} ends in: the status to be written, if it says anything else than the present one, and what is said about it. For one pass, on
+ * its thread.
+ */
+final class PlanOutcome {
+    private final Allocator allocator;
+    private final ServiceView service;
+    private final ServiceKey key;
+    private final Optional<Assignment> before;
+    private final List<ServiceEvent> events = new ArrayList<>();
+
+    /** @param allocator as it is before the pass */
+    PlanOutcome(Allocator allocator, ServiceView service) {
+        this.allocator = allocator;
+        this.service = service;
+        this.key = service.key();
+        this.before = allocator.assignment(key);
+    }
+
+    void say(ServiceEvent event) {
+        events.add(event);
+    }
+
+    Plan refused(String problem) {
+        return refused(new Waiting.ForCorrection(), problem);
+    }
+
+    Plan refused(Waiting waiting, String problem) {
+        String told = told(problem);
+        events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + told));
+        return pending(waiting, told);
+    }
+
+    String told(String text) {
+        return PlanTexts.withOverruled(text, service.annotations());
+    }
+
+    /** Leaves addresses and annotation as they are, whatever they are. */
+    Plan untouched(ServiceEvent event) {
+        events.add(event);
+        Waiting waiting = new Waiting.ForCorrection();
+        AssignedCondition condition = new AssignedCondition(
+                !service.ingress().isEmpty(), waiting.reason().condition(), event.message());
+        return plan(
+                condition.isSaidIn(service)
+                        ? Optional.empty()
+                        : Optional.of(new StatusWrite(
+                                service.ingress(), service.annotations().allocatedFrom(), Optional.of(condition))),
+                Optional.of(waiting));
+    }
+
+    Plan pending(Waiting waiting, String problem) {
+        allocator.unassign(key);
+        AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
+        boolean said = hasNoAddress() && condition.isSaidIn(service);
+        return plan(
+                said
+                        ? Optional.empty()
+                        : Optional.of(new StatusWrite(List.of(), Optional.empty(), Optional.of(condition))),
+                Optional.of(waiting));
+    }
+
+    /** It is no load balancer any more. */
+    Plan cleaned() {
+        allocator.unassign(key);
+        boolean clean = hasNoAddress() && service.condition().isEmpty();
+        return plan(
+                clean ? Optional.empty() : Optional.of(new StatusWrite(List.of(), Optional.empty(), Optional.empty())),
+                Optional.empty());
+    }
+
+    private boolean hasNoAddress() {
+        return service.ingress().isEmpty()
+                && !service.foreignIngress()
+                && service.annotations().allocatedFrom().isEmpty();
+    }
+
+    Plan settled(Assignment assignment) {
+        return settled(assignment, Optional.empty(), AssignedCondition.complete(told(PlanTexts.assigned(assignment))));
+    }
+
+    Plan settled(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
+        Optional<String> pool = Optional.of(assignment.pool());
+        boolean written = statusSays(assignment.addresses());
+        if (written && service.annotations().allocatedFrom().equals(pool) && suffices(condition)) {
+            return plan(Optional.empty(), waiting);
+        }
+        List<String> ingress = new ArrayList<>();
+        for (IpAddress address : assignment.addresses()) {
+            ingress.add(address.toString());
+        }
+        return plan(
+                Optional.of(new StatusWrite(
+                        written ? service.ingress() : List.copyOf(ingress), pool, Optional.of(condition))),
+                waiting);
+    }
+
+    // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.
+    private boolean suffices(AssignedCondition condition) {
+        return condition.isSaidIn(service)
+                || service.condition().isEmpty() && !condition.reason().equals(PendingReason.INVALID.condition());
+    }
+
+    // By meaning: another spelling of the same IPv6 address is no reason to write.
+    private boolean statusSays(List<IpAddress> addresses) {
+        List<String> ingress = service.ingress();
+        if (ingress.size() != addresses.size() || service.foreignIngress()) {
+            return false;
+        }
+        for (int i = 0; i < addresses.size(); i++) {
+            if (!IpAddress.tryParse(ingress.get(i)).equals(Optional.of(addresses.get(i)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Somebody asked for it, or there was no other. */
+    private void warnOfNodes(Assignment given) {
+        for (IpAddress address : given.addresses()) {
+            if (!service.ingress().contains(address.toString())) {
+                allocator
+                        .nodeOf(address)
+                        .ifPresent(node -> events.add(warning("NodeAddress", PlanTexts.nodeAddress(address, node))));
+            }
+        }
+    }
+
+    Plan plan(Optional<StatusWrite> write, Optional<Waiting> waiting) {
+        if (write.isPresent() && !write.get().leavesAddresses(service)) {
+            for (String annotation : service.annotations().deprecated()) {
+                events.add(warning("deprecatedAnnotation", PlanTexts.deprecated(annotation, service.annotations())));
+            }
+            allocator.assignment(key).ifPresent(this::warnOfNodes);
+        }
+        return new Plan(key, write, List.copyOf(events), waiting, before, allocator.assignment(key));
+    }
+}

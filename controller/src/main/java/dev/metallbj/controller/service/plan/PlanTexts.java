@@ -1,0 +1,100 @@
+package dev.metallbj.controller.service.plan;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.Families;
+import dev.metallbj.controller.allocator.Refusal;
+import dev.metallbj.controller.service.request.AddressTexts;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import java.util.List;
+import java.util.Optional;
+
+/** What conditions and events say about a plan. Short and plain; texts of users are cut when they are long. */
+public final class PlanTexts {
+    private PlanTexts() {}
+
+    /** @param oldConfigMap a configuration that is not read any more */
+    static String noPools(Optional<String> oldConfigMap) {
+        return "no available IPs: there is no IPAddressPool. "
+                + oldConfigMap
+                        .map(name -> "The ConfigMap "
+                                + name
+                                + " uses the configuration format of MetalLB before 0.13, which is"
+                                + " not supported: create an IPAddressPool for each of its"
+                                + " address-pools, and an L2Advertisement or BGPAdvertisement to"
+                                + " announce them, in the same namespace.")
+                        .orElse("Create one in the controller's namespace.");
+    }
+
+    static String assigned(Assignment assignment) {
+        return "Assigned IP " + AddressTexts.quoted(assignment.addresses()) + " from the pool \"" + assignment.pool()
+                + "\"";
+    }
+
+    static String without(Assignment assignment, IpFamily missing, Refusal refusal) {
+        return assigned(assignment) + ", but no " + missing + " address: " + refusal.message();
+    }
+
+    /** The refusal of a second IP covers only the Service's own pool, although another pool may have both families. */
+    static String withOtherPoolHint(String text) {
+        return text
+                + " Both IPs must come from one pool; to move the Service to another pool, name it in the annotation"
+                + " metallb.io/address-pool.";
+    }
+
+    static String keptInvalid(Assignment assignment, String problem) {
+        return assigned(assignment) + "; the service keeps it because its new request is invalid: " + problem;
+    }
+
+    static String keptPart(Assignment assignment, String problem) {
+        return assigned(assignment) + "; the service keeps it although its request cannot be met: " + problem;
+    }
+
+    static String nodeAddress(IpAddress address, String node) {
+        return address
+                + " is also an address of the node \""
+                + node
+                + "\", so clients may reach the node instead of the Service. Remove node addresses from the"
+                + " pool, or request another IP";
+    }
+
+    /** @param lost what the Service had so far; may be none */
+    static String inPlaceOf(List<IpAddress> lost) {
+        return lost.isEmpty() ? "" : ": replaces " + AddressTexts.quoted(lost);
+    }
+
+    /** @param lost what the Service had so far; may be none */
+    static String withLost(String problem, List<IpAddress> lost) {
+        return lost.isEmpty()
+                ? problem
+                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + AddressTexts.quoted(lost);
+    }
+
+    /** Which addresses a Service needs. */
+    static String wanted(Families families) {
+        return switch (families) {
+            case IPV4 -> "its cluster IP is IPv4, so it needs one IPv4 address";
+            case IPV6 -> "its cluster IP is IPv6, so it needs one IPv6 address";
+            case DUAL, DUAL_BUT_SINGLE_STACK, PREFER_DUAL_IPV4_FIRST, PREFER_DUAL_IPV6_FIRST ->
+                "it has cluster IPs of both families, so it needs one address of each";
+        };
+    }
+
+    public static String deprecated(String annotation, ServiceAnnotations annotations) {
+        String text = "Service uses deprecated annotation " + annotation;
+        return annotations.overruled().contains(annotation)
+                ? text + ", which is ignored because of " + ServiceAnnotations.successor(annotation)
+                : text;
+    }
+
+    /** With a sentence on annotations that another one makes void, if there are any. */
+    public static String withOverruled(String text, ServiceAnnotations annotations) {
+        List<String> overruled = annotations.overruled();
+        if (overruled.isEmpty()) {
+            return text;
+        }
+        return text + (text.endsWith(".") ? "" : ".") + " Ignored, because the annotation with the prefix "
+                + ServiceAnnotations.PREFIX + " takes precedence: " + String.join(", ", overruled);
+    }
+}

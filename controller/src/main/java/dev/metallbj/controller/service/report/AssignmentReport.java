@@ -1,0 +1,256 @@
+package dev.metallbj.controller.service.report;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.request.UnknownAnnotation;
+import dev.metallbj.controller.service.write.Contests;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.ObjectRef;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says what happened to Services: Events for their owners, log lines for the operator (behaviour 4.10 and 10). Each transition is told once, when it
+ * is written: what the condition in the status says has been told, by whichever controller wrote it. On the reconciler's thread.
+ */
+public final class AssignmentReport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AssignmentReport.class);
+
+    /** Takes Events; returns at once. */
+    public interface Events {
+        /** As {@link EventRecorder#record}. */
+        void record(ObjectRef about, EventRecorder.Type type, String reason, String message);
+    }
+
+    private final Events recorder;
+    // Only Services whose last plan had events and no write, and that have no condition: MetalLB left them with one
+    // family of two.
+    private final Map<ServiceKey, List<ServiceEvent>> told = new HashMap<>();
+    // About annotations, for the few Services that have any without effect.
+    private final Map<ServiceKey, List<ServiceEvent>> complaints = new HashMap<>();
+    private final Map<ServiceKey, String> rejectedWrites = new ConcurrentHashMap<>();
+    private OptionalLong lastContest = OptionalLong.empty();
+
+    public AssignmentReport(Events recorder) {
+        this.recorder = recorder;
+    }
+
+    /** A change is in the status now. */
+    public void written(StatusChange change) {
+        rejectedWrites.remove(change.service());
+        String service = change.service().toString();
+        if (change.changesOnlyState()) {
+            logHomeChange(change);
+            return;
+        }
+        if (!change.write().ingress().isEmpty() && !change.write().ingress().equals(change.before())) {
+            LOG.atInfo()
+                    .addKeyValue("event", "ipAllocated")
+                    .addKeyValue("service", service)
+                    .addKeyValue("ips", change.write().ingress())
+                    .addKeyValue("pool", change.write().pool().orElse(""))
+                    .log("IP address assigned by controller");
+        }
+        if (change.movesAddresses()) {
+            LOG.atInfo()
+                    .addKeyValue("event", "serviceUpdated")
+                    .addKeyValue("service", service)
+                    .addKeyValue("ips", change.write().ingress())
+                    .log("updated service object");
+        }
+        told.remove(change.service());
+        for (ServiceEvent event : change.events()) {
+            tell(change.service(), change.uid(), change.resourceVersion(), event);
+        }
+    }
+
+    private static void logHomeChange(StatusChange change) {
+        Optional<String> before = change.stateBefore().home().or(change.stateBefore()::homeAnnotation);
+        if (!change.state().home().equals(before)
+                && !change.state().home().equals(change.stateBefore().home())) {
+            LOG.atInfo()
+                    .addKeyValue("event", "homeChanged")
+                    .addKeyValue("service", change.service().toString())
+                    .addKeyValue("from", before.orElse(""))
+                    .addKeyValue("to", change.state().home().orElse(""))
+                    .log("the home node of a Service changed");
+        }
+    }
+
+    /** Reports a write that the API server rejected. */
+    public void rejected(StatusChange change, String cause) {
+        rejectedWrites.put(change.service(), cause);
+        tell(
+                change.service(),
+                change.uid(),
+                change.resourceVersion(),
+                ServiceEvent.warning(
+                        "StatusUpdateRejected",
+                        "The API server rejected the status update of the Service " + change.service()
+                                + ", and the controller will retry. Allow the controller to update services/status in your"
+                                + " admission policies and RBAC roles. The error was: " + cause));
+    }
+
+    /** Reports a write that the API server accepted only without the optional annotations. */
+    public void annotationsRejected(StatusChange change, String cause) {
+        tell(
+                change.service(),
+                change.uid(),
+                change.resourceVersion(),
+                ServiceEvent.warning(
+                        "AnnotationsRejected",
+                        "The controller updated the Service " + change.service() + " without the annotations "
+                                + HomeNode.ANNOTATION + " and " + Service.ADDRESS_HISTORY
+                                + ". Allow them in your admission"
+                                + " policy, or set the chart value controller.annotationCopies=false. The API server rejected"
+                                + " them with: " + cause));
+    }
+
+    /** Somebody else undoes what we write about this Service. The log has room for one line a minute: it may be all Services. */
+    public void contested(StatusChange change) {
+        String other = change.before().isEmpty()
+                ? "none"
+                : change.before()
+                        + change.poolBefore()
+                                .map(pool -> " of pool \"" + pool + "\"")
+                                .orElse("");
+        String message = "another controller assigned different IPs to this Service "
+                + Contests.SIGNS
+                + " times within "
+                + Contests.WINDOW.toSeconds()
+                + " s: "
+                + other
+                + " instead of "
+                + change.write().ingress()
+                + change.write().pool().map(pool -> " of pool \"" + pool + "\"").orElse("")
+                + ". Two installations manage the same loadBalancerClass: give one of them a different"
+                + " class (--lb-class, or the chart value loadBalancerClass), or remove one. To find them,"
+                + " run kubectl get deployments -A. Until then, this controller retries every "
+                + Contests.PAUSE.toSeconds()
+                + " s";
+        recorder.record(
+                ObjectRef.service(
+                        change.service().namespace(), change.service().name(), change.uid(), change.resourceVersion()),
+                EventRecorder.Type.WARNING,
+                "AnotherController",
+                message);
+        long now = System.nanoTime();
+        if (lastContest.isEmpty() || now - lastContest.getAsLong() > Contests.WINDOW.toNanos()) {
+            lastContest = OptionalLong.of(now);
+            LOG.atWarn()
+                    .addKeyValue("event", "anotherController")
+                    .addKeyValue("service", change.service().toString())
+                    .log(message);
+        }
+    }
+
+    /** A plan had nothing to write. */
+    public void unchanged(Service service, List<ServiceEvent> events) {
+        ServiceKey key = ServiceViews.key(service);
+        List<ServiceEvent> fresh = ServiceViews.condition(service).isPresent() ? List.of() : events;
+        List<ServiceEvent> before = told.getOrDefault(key, List.of());
+        for (ServiceEvent event : fresh) {
+            if (!before.contains(event)) {
+                tell(key, service.uid(), service.resourceVersion(), event);
+            }
+        }
+        remember(key, fresh);
+    }
+
+    /** As {@link #unchanged}, for a state that was found at the start: it is no news, and 10,000 Services would be 10,000 Events. */
+    public void found(Service service, List<ServiceEvent> events) {
+        remember(ServiceViews.key(service), ServiceViews.condition(service).isPresent() ? List.of() : events);
+    }
+
+    /**
+     * Names the annotations that have no effect, each once.
+     *
+     * @param notices the Events about the home node and address history annotations
+     * @param found whether this is the first pass after a start, when a Service that somebody has served before is no news
+     */
+    public void annotations(Service service, ServiceView view, List<ServiceEvent> notices, boolean found) {
+        List<ServiceEvent> now = new ArrayList<>();
+        if (view.isLoadBalancer()) {
+            view.annotations().unknown().forEach(annotation -> now.add(UnknownAnnotation.event(annotation)));
+            now.addAll(notices);
+        }
+        List<ServiceEvent> before = complaints.getOrDefault(view.key(), List.of());
+        boolean isNew = !found || view.ingress().isEmpty() && view.condition().isEmpty();
+        for (ServiceEvent complaint : now) {
+            if (isNew && !before.contains(complaint)) {
+                tell(view.key(), service.uid(), service.resourceVersion(), complaint);
+            }
+        }
+        if (now.isEmpty()) {
+            complaints.remove(view.key());
+        } else {
+            complaints.put(view.key(), List.copyOf(now));
+        }
+    }
+
+    /** The Service is gone. */
+    public void forget(ServiceKey service) {
+        told.remove(service);
+        complaints.remove(service);
+        rejectedWrites.remove(service);
+    }
+
+    /** The Service needs no write any more, so an earlier rejection no longer matters. */
+    public void upToDate(ServiceKey service) {
+        rejectedWrites.remove(service);
+    }
+
+    /** Returns a live view of the API server's message for each Service whose write is being rejected. Any thread. */
+    public Map<ServiceKey, String> rejectedWrites() {
+        return Collections.unmodifiableMap(rejectedWrites);
+    }
+
+    private void tell(ServiceKey service, String uid, String resourceVersion, ServiceEvent event) {
+        record(ObjectRef.service(service.namespace(), service.name(), uid, resourceVersion), event);
+        logFailure(service, event);
+    }
+
+    private void remember(ServiceKey service, List<ServiceEvent> events) {
+        if (events.isEmpty()) {
+            told.remove(service);
+        } else {
+            told.put(service, List.copyOf(events));
+        }
+    }
+
+    private void record(ObjectRef about, ServiceEvent event) {
+        EventRecorder.Type type = switch (event.type()) {
+            case NORMAL -> EventRecorder.Type.NORMAL;
+            case WARNING -> EventRecorder.Type.WARNING;
+        };
+        recorder.record(about, type, event.reason(), event.message());
+    }
+
+    private static void logFailure(ServiceKey service, ServiceEvent event) {
+        switch (event.reason()) {
+            case "AllocationFailed", "LoadBalancerFailed", "AdditionalAssignFailed" ->
+                LOG.atWarn()
+                        .addKeyValue("event", "allocationFailed")
+                        .addKeyValue("service", service.toString())
+                        .addKeyValue("reason", event.message())
+                        .log("cannot assign an IP");
+            default -> {
+                // Events only: they need no operator.
+            }
+        }
+    }
+}

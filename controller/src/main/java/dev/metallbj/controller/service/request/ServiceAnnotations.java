@@ -1,0 +1,131 @@
+package dev.metallbj.controller.service.request;
+
+import dev.metallbj.config.Blanks;
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The annotations of a Service that mean something to us (behaviour 3). Where both prefixes are present the new one counts, even when
+ * its value is empty.
+ *
+ * @param loadBalancerIps the requested addresses, as written; empty text = not set
+ * @param addressPool {@code address-pool}, without blanks around it; empty text = not set
+ * @param allowSharedIp {@code allow-shared-ip}, as written: as in MetalLB a blank makes another key of it; empty text = not set
+ * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, what we wrote last
+ * @param formerlyFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a soft request on a Service without an address
+ * @param deprecated the known keys with the old prefix, in the order of their names
+ * @param overruled those of them that have another value than the same key with the new prefix, and so no effect
+ * @param unknown the keys with one of the prefixes that mean nothing, in the order of their names
+ */
+public record ServiceAnnotations(
+        String loadBalancerIps,
+        String addressPool,
+        String allowSharedIp,
+        Optional<String> allocatedFrom,
+        Optional<String> formerlyFrom,
+        List<String> deprecated,
+        List<String> overruled,
+        List<String> unknown) {
+    /** The prefix that we read and write. */
+    public static final String PREFIX = "metallb.io/";
+
+    /** The prefix of MetalLB before 0.15, still read. */
+    public static final String OLD_PREFIX = "metallb.universe.tf/";
+
+    /** The key that the controller writes, with the pool's name. */
+    public static final String ALLOCATED_FROM = PREFIX + "ip-allocated-from-pool";
+
+    private static final String FORMERLY_FROM = OLD_PREFIX + "ip-allocated-from-pool";
+
+    private static final String ADDRESSES = "loadBalancerIPs";
+    private static final String POOL = "address-pool";
+    private static final String SHARING = "allow-shared-ip";
+
+    /** In the order of their names. */
+    private static final List<String> READ = List.of(POOL, SHARING, ADDRESSES);
+
+    /** What users may write with the new prefix, in the order of the names. */
+    static final List<String> FOR_USERS =
+            List.of(POOL, SHARING, HomeNode.ANNOTATION.substring(PREFIX.length()), ADDRESSES);
+
+    public static final ServiceAnnotations NONE = of(Map.of());
+
+    public ServiceAnnotations {
+        deprecated = List.copyOf(deprecated);
+        overruled = List.copyOf(overruled);
+        unknown = List.copyOf(unknown);
+    }
+
+    /** Picks ours out of all annotations of a Service. */
+    public static ServiceAnnotations of(Map<String, String> annotations) {
+        List<String> deprecated = new ArrayList<>();
+        List<String> unknown = new ArrayList<>();
+        for (Map.Entry<String, String> annotation :
+                annotations.entrySet()) { // a map keeps the set of its keys, once asked for
+            String key = annotation.getKey();
+            boolean old = key.startsWith(OLD_PREFIX);
+            if (old || key.startsWith(PREFIX)) {
+                if (!isKnown(key)) {
+                    unknown.add(key);
+                } else if (old) {
+                    deprecated.add(key);
+                }
+            }
+        }
+        deprecated.sort(null);
+        unknown.sort(null);
+        return new ServiceAnnotations(
+                read(annotations, ADDRESSES),
+                name(read(annotations, POOL)),
+                read(annotations, SHARING),
+                Optional.ofNullable(annotations.get(ALLOCATED_FROM)),
+                Optional.ofNullable(annotations.get(FORMERLY_FROM)).map(ServiceAnnotations::name),
+                deprecated,
+                deprecated.isEmpty() ? List.of() : overruled(annotations),
+                unknown);
+    }
+
+    private static boolean isKnown(String key) {
+        return key.equals(ALLOCATED_FROM)
+                || key.equals(Service.ADDRESS_HISTORY)
+                || key.equals(FORMERLY_FROM)
+                || key.equals(HomeNode.ANNOTATION)
+                || READ.contains(key.substring(key.indexOf('/') + 1));
+    }
+
+    private static String meaning(String name, String value) {
+        return name.equals(SHARING) ? value : name(value);
+    }
+
+    /** Nothing but blanks stays: it asks for something, though nobody knows for what. */
+    private static String name(String value) {
+        String trimmed = Blanks.trim(value);
+        return trimmed.isEmpty() ? value : trimmed;
+    }
+
+    private static List<String> overruled(Map<String, String> annotations) {
+        List<String> overruled = new ArrayList<>();
+        for (String name : READ) {
+            String old = annotations.get(OLD_PREFIX + name);
+            String value = annotations.get(PREFIX + name);
+            if (old != null && value != null && !meaning(name, value).equals(meaning(name, old))) {
+                overruled.add(OLD_PREFIX + name);
+            }
+        }
+        return overruled;
+    }
+
+    /** The key with the new prefix in place of the old one. */
+    public static String successor(String deprecated) {
+        return PREFIX + deprecated.substring(OLD_PREFIX.length());
+    }
+
+    private static String read(Map<String, String> annotations, String name) {
+        String value = annotations.get(PREFIX + name);
+        return value != null ? value : annotations.getOrDefault(OLD_PREFIX + name, "");
+    }
+}

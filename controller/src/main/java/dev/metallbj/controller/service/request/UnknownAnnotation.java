@@ -1,0 +1,55 @@
+package dev.metallbj.controller.service.request;
+
+import java.util.Locale;
+
+/** What is said about an annotation with one of our prefixes that means nothing to us: most are one of ours, misspelt. */
+public final class UnknownAnnotation {
+    /** Share of the characters that two names must have in common, in one order, to be taken for one. */
+    private static final double ALIKE = 0.5;
+
+    private UnknownAnnotation() {}
+
+    /** @param key with the prefix */
+    public static ServiceEvent event(String key) {
+        return ServiceEvent.warning("UnknownAnnotation", message(key));
+    }
+
+    /** Describes the annotation with this key, and suggests the one that was probably meant. Any thread. */
+    public static String message(String key) {
+        String name = plain(key.substring(key.indexOf('/') + 1));
+        String nearest = "";
+        double best = ALIKE;
+        for (String known : ServiceAnnotations.FOR_USERS) {
+            double likeness = likeness(name, plain(known));
+            if (likeness > best) {
+                best = likeness;
+                nearest = known;
+            }
+        }
+        return "The annotation " + key + " is unknown and has no effect; "
+                + (nearest.isEmpty()
+                        ? "the known annotations are "
+                                + ServiceAnnotations.PREFIX
+                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.FOR_USERS)
+                        : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
+    }
+
+    /** Capitals and what stands between words are what people mix up most. */
+    private static String plain(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+
+    /** 0 to 1: twice the length of the longest common subsequence, in relation to both lengths. */
+    private static double likeness(String a, String b) {
+        int[] common = new int[b.length() + 1];
+        for (int i = 0; i < a.length(); i++) {
+            int diagonal = 0;
+            for (int j = 0; j < b.length(); j++) {
+                int above = common[j + 1];
+                common[j + 1] = a.charAt(i) == b.charAt(j) ? diagonal + 1 : Math.max(above, common[j]);
+                diagonal = above;
+            }
+        }
+        return 2.0 * common[b.length()] / (a.length() + b.length());
+    }
+}

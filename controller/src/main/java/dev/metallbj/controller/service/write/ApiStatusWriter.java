@@ -1,0 +1,170 @@
+package dev.metallbj.controller.service.write;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.kubernetes.ServiceStatusPatch;
+import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Writes with one request: addresses, annotation and condition together, refused by the API server when the Service has changed since. When it has, one
+ * more request reads it, so that the next attempt does not have to wait for the watch. Nothing is sent without the licence of its term.
+ */
+public final class ApiStatusWriter implements StatusWriter {
+
+    /** How {@link Causes#line} starts for a missing permission. */
+    private static final String RBAC_ADVICE = "RBAC:";
+
+    private final Term term;
+    private final Clock clock = Clock.systemUTC();
+
+    /** @param term in which it writes */
+    public ApiStatusWriter(Term term) {
+        this.term = term;
+    }
+
+    /**
+     * If admission rejects the write, tries it without changing the optional annotations, and then with them removed: a
+     * policy that forbids them rejects every write to a Service that still has them.
+     */
+    @Override
+    public Outcome write(StatusChange change) {
+        Outcome outcome = send(change);
+        if (!(outcome instanceof Outcome.Refused(String cause)) || cause.startsWith(RBAC_ADVICE)) {
+            return outcome;
+        }
+        StoredState state = change.state();
+        List<StoredState> fallbacks = Stream.of(
+                        state, state.withAnnotationsOf(change.stateBefore()), state.withoutAnnotations())
+                .distinct()
+                .skip(1)
+                .toList();
+        for (StoredState fallback : fallbacks) {
+            outcome = send(change.withState(fallback));
+            if (outcome instanceof Outcome.Written written) {
+                return new Outcome.Written(written.service(), Optional.of(cause));
+            }
+            if (!(outcome instanceof Outcome.Refused)) {
+                break;
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome send(StatusChange change) {
+        try {
+            Optional<Service> written = term.write(patch(change)::write);
+            written.ifPresent(after -> term.wroteService(after.resourceVersion()));
+            return written.<Outcome>map(Outcome.Written::new).orElseGet(Outcome.NotLeading::new);
+        } catch (KubernetesClientException failed) {
+            return switch (Failure.of(failed)) {
+                case GONE -> new Outcome.Outdated(Optional.empty());
+                case CONFLICT -> read(change.service());
+                case FORBIDDEN, BAD_REQUEST, SERVER -> classify(failed);
+            };
+        }
+    }
+
+    private Outcome read(ServiceKey key) {
+        try {
+            return new Outcome.Outdated(term.read(client -> Optional.ofNullable(client.resources(Service.class)
+                    .inNamespace(key.namespace())
+                    .withName(key.name())
+                    .get())));
+        } catch (KubernetesClientException failed) {
+            return classify(failed);
+        }
+    }
+
+    /** Addresses that stay are not named: with them their {@code ipMode} would go, and the hostnames of others. */
+    private ServiceStatusPatch patch(StatusChange change) {
+        boolean moves = change.movesAddresses();
+        StatusWrite write = change.write();
+        return new ServiceStatusPatch(
+                change.service().namespace(),
+                change.service().name(),
+                change.resourceVersion(),
+                moves ? Optional.of(write.ingress()) : Optional.empty(),
+                annotations(change),
+                conditions(change));
+    }
+
+    private static Map<String, Optional<String>> annotations(StatusChange change) {
+        Map<String, Optional<String>> annotations = new HashMap<>();
+        if (change.movesAddresses()) {
+            annotations.put(ServiceAnnotations.ALLOCATED_FROM, change.write().pool());
+        }
+        StoredState before = change.stateBefore();
+        StoredState after = change.state();
+        if (!after.historyAnnotation().equals(before.historyAnnotation())) {
+            annotations.put(Service.ADDRESS_HISTORY, after.historyAnnotation());
+        }
+        if (!after.homeAnnotation().equals(before.homeAnnotation())) {
+            annotations.put(HomeNode.ANNOTATION, after.homeAnnotation());
+        }
+        return annotations;
+    }
+
+    private List<ConditionEdit> conditions(StatusChange change) {
+        List<ConditionEdit> edits = new ArrayList<>(3);
+        if (change.movesAddresses() || !change.write().condition().equals(change.conditionBefore())) {
+            condition(change).ifPresent(edits::add);
+        }
+        StoredState before = change.stateBefore();
+        StoredState after = change.state();
+        if (!after.home().equals(before.home())) {
+            edits.add(edit(ServiceStatus.HOME, "Selected", after.home()));
+        }
+        if (!after.history().equals(before.history())) {
+            edits.add(edit(ServiceStatus.ADDRESS_HISTORY, "Recorded", after.history()));
+        }
+        return edits;
+    }
+
+    private ConditionEdit edit(String type, String reason, Optional<String> message) {
+        return message.isPresent()
+                ? new ConditionEdit.Put(type, "True", reason, message.get(), Optional.of(clock.instant()), 0)
+                : new ConditionEdit.Remove(type);
+    }
+
+    private Optional<ConditionEdit> condition(StatusChange change) {
+        if (change.write().condition().isEmpty()) {
+            return change.conditionBefore().map(there -> new ConditionEdit.Remove(ServiceStatus.ASSIGNED));
+        }
+        AssignedCondition condition = change.write().condition().get();
+        return Optional.of(new ConditionEdit.Put(
+                ServiceStatus.ASSIGNED,
+                condition.assigned() ? "True" : "False",
+                condition.reason(),
+                condition.message(),
+                change.turnsCondition() ? Optional.of(clock.instant()) : Optional.empty(),
+                change.generation()));
+    }
+
+    /** Forbidden is about this request, too: an admission policy may refuse a single Service. */
+    private static Outcome classify(KubernetesClientException failed) {
+        String cause = Causes.line(failed);
+        if (Failure.of(failed) == Failure.SERVER) {
+            return new Outcome.Unreachable(cause);
+        }
+        Optional<String> message = Optional.ofNullable(failed.getStatus()).map(Status::getMessage);
+        return new Outcome.Refused(cause.startsWith(RBAC_ADVICE) ? cause : message.orElse(cause));
+    }
+}

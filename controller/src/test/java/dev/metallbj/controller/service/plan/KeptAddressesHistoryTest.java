@@ -1,0 +1,213 @@
+package dev.metallbj.controller.service.plan;
+
+import static dev.metallbj.controller.service.plan.Views.pool;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.Applicant;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.allocator.ServicePort;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random histories of edits of pools, Services, families and sharing, with restarts of the controller and time that passes: no address changes that could
+ * have stayed, and none is given twice. The seeds are fixed: a failure names its own.
+ */
+class KeptAddressesHistoryTest {
+    private static final int HISTORIES = 150;
+    private static final int STEPS = 120;
+
+    private int kept;
+    private int moved;
+
+    @Test
+    void noAddressChangesThatCouldHaveStayedAndNoneIsGivenTwice() {
+        for (long seed = 1; seed <= HISTORIES; seed++) {
+            new History(seed).run();
+        }
+        System.out.println("addresses that stayed through a step: " + kept + ", that could not: " + moved);
+        assertTrue(moved > HISTORIES, "nothing was ever taken: " + moved);
+    }
+
+    private final class History {
+        private final long seed;
+        private final Random random;
+        private final PlannedCluster cluster = new PlannedCluster();
+        private final Map<ServiceKey, Views.Svc> services = new HashMap<>();
+
+        History(long seed) {
+            this.seed = seed;
+            this.random = new Random(seed);
+        }
+
+        void run() {
+            changePools();
+            for (int step = 0; step < STEPS; step++) {
+                Map<ServiceKey, List<IpAddress>> before = new HashMap<>();
+                services.values().forEach(service -> before.put(service.key(), addresses(service)));
+                String what = change(step);
+                String where = "seed " + seed + " step " + step + " (" + what + ")";
+                for (Views.Svc service : services.values()) {
+                    staysWherePossible(where, service, before);
+                    isAlone(where, service);
+                }
+            }
+        }
+
+        private String change(int step) {
+            return switch (random.nextInt(12)) {
+                case 0, 1 -> {
+                    changePools();
+                    yield "pools " + cluster.inForce();
+                }
+                case 2 -> {
+                    cluster.restart();
+                    yield "restart";
+                }
+                case 3 -> {
+                    cluster.pass(Duration.ofSeconds(random.nextBoolean() ? 10 : 40));
+                    yield "time";
+                }
+                case 4 -> {
+                    Optional.ofNullable(services.remove(key())).ifPresent(cluster::delete);
+                    yield "deletion";
+                }
+                default -> {
+                    Views.Svc service = services.computeIfAbsent(
+                            key(), key -> Views.svc(key.name()).created(step));
+                    edit(service);
+                    cluster.apply(service);
+                    yield "edit of " + service.key();
+                }
+            };
+        }
+
+        private ServiceKey key() {
+            return new ServiceKey("d", "s" + random.nextInt(9));
+        }
+
+        private void changePools() {
+            String four = "192.0.2." + (10 + random.nextInt(3)) + "-192.0.2." + (16 + random.nextInt(3));
+            String six = "2001:db8:" + random.nextInt(2) + "::a0/125";
+            List<Pool> pools = new ArrayList<>();
+            switch (random.nextInt(6)) {
+                case 0 -> {}
+                case 1 -> pools.add(pool("renamed", four, six));
+                case 2 -> {
+                    pools.add(pool("four", four));
+                    pools.add(pool("six", six));
+                }
+                default -> pools.add(pool("home", four, six));
+            }
+            if (random.nextBoolean()) {
+                pools.add(pool("spare", "198.51.100.0/30", "2001:db8:9::/126"));
+            }
+            cluster.pools(pools.toArray(Pool[]::new));
+        }
+
+        private void edit(Views.Svc service) {
+            Map<String, String> annotations = new HashMap<>();
+            ServiceAnnotations written = service.view().annotations();
+            written.allocatedFrom().ifPresent(pool -> annotations.put(ServiceAnnotations.ALLOCATED_FROM, pool));
+            annotations.put(Service.ADDRESS_HISTORY, service.history());
+            if (random.nextInt(3) == 0) {
+                annotations.put("metallb.io/allow-shared-ip", "k" + random.nextInt(2));
+            }
+            service.annotated(annotations).port(80 + random.nextInt(3));
+            service.local(random.nextInt(3) == 0 ? "app=a" : "");
+            service.requests(random.nextInt(8) == 0 ? "192.0.2." + (10 + random.nextInt(8)) : "");
+            service.type(random.nextInt(10) == 0 ? "ClusterIP" : "LoadBalancer");
+            switch (random.nextInt(4)) {
+                case 0 -> service.preferDual();
+                case 1 -> service.requireDual();
+                default -> service.single();
+            }
+        }
+
+        private void staysWherePossible(String where, Views.Svc service, Map<ServiceKey, List<IpAddress>> before) {
+            ServiceView view = service.view();
+            if (!view.isLoadBalancer() || !view.loadBalancerIp().isEmpty()) {
+                return;
+            }
+            List<IpAddress> could = new ArrayList<>();
+            for (IpAddress address : before.getOrDefault(service.key(), List.of())) {
+                boolean wanted = view.clusterIps().size() == 2 || address.isV4();
+                if (wanted && poolOf(address).isPresent() && !isTaken(address, view, before)) {
+                    could.add(address);
+                }
+            }
+            List<IpAddress> now = addresses(service);
+            String message = where + ": " + service.key() + " had " + before.get(service.key()) + ", could keep "
+                    + could + ", has " + now + " of " + cluster.inForce();
+            if (could.isEmpty()) {
+                moved += before.getOrDefault(service.key(), List.of()).isEmpty() ? 0 : 1;
+                return;
+            }
+            boolean inOnePool = could.stream().map(this::poolOf).distinct().count() == 1;
+            // Who needs two goes where there are two, rather than to stay with one.
+            // The same holds for a Service that prefers two and has lost one.
+            boolean hadTwo = before.getOrDefault(service.key(), List.of()).size() == 2;
+            boolean another = (hadTwo || view.ipFamilyPolicy().equals("RequireDualStack"))
+                    && (could.size() == 1 || !inOnePool)
+                    && now.size() == 2;
+            if (inOnePool && !another) {
+                assertTrue(now.containsAll(could), message);
+            } else {
+                assertTrue(another || !Collections.disjoint(now, could), message);
+            }
+            kept++;
+        }
+
+        /** By somebody who had it too, and with whom the Service cannot share it now. */
+        private boolean isTaken(IpAddress address, ServiceView view, Map<ServiceKey, List<IpAddress>> before) {
+            return services.values().stream()
+                    .filter(other -> !other.key().equals(view.key()))
+                    .filter(other -> addresses(other).contains(address))
+                    .filter(other -> before.getOrDefault(other.key(), List.of()).contains(address))
+                    .anyMatch(other -> !goTogether(view, other.view()));
+        }
+
+        private void isAlone(String where, Views.Svc service) {
+            for (Views.Svc other : services.values()) {
+                boolean apart = other == service
+                        || Collections.disjoint(addresses(service), addresses(other))
+                        || cluster.isInLimbo(service.key())
+                        || cluster.isInLimbo(other.key());
+                assertTrue(
+                        apart || goTogether(service.view(), other.view()),
+                        () -> where + ": " + service.key() + " and " + other.key() + " have " + addresses(service));
+            }
+        }
+
+        private static boolean goTogether(ServiceView one, ServiceView other) {
+            Applicant a = one.applicant();
+            Applicant b = other.applicant();
+            List<ServicePort> common = new ArrayList<>(a.ports());
+            common.retainAll(b.ports());
+            return a.sharing().sharesWith(b.sharing()) && common.isEmpty();
+        }
+
+        private Optional<String> poolOf(IpAddress address) {
+            return cluster.inForce().stream()
+                    .filter(pool -> pool.contains(address))
+                    .map(Pool::name)
+                    .findFirst();
+        }
+
+        private static List<IpAddress> addresses(Views.Svc service) {
+            return service.view().ingress().stream().map(IpAddress::parse).toList();
+        }
+    }
+}

@@ -1,0 +1,313 @@
+package dev.metallbj.controller.service.plan;
+
+import static dev.metallbj.controller.service.plan.Views.pinned;
+import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.Views.svc;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.controller.allocator.ServicePort;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When the address of a Service changes, and when not (behaviour 4.2). */
+class KeptAddressesTest {
+    private static final Pool HOME = pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
+    private static final Duration MOMENT = Duration.ofSeconds(20);
+    private static final String SHARE = "metallb.io/allow-shared-ip";
+
+    private final PlannedCluster cluster = new PlannedCluster();
+    private final Views.Svc first = svc("first").created(1).requireDual();
+    private final Views.Svc web = svc("web").created(2);
+
+    /** A lower address is free, so that whatever is dealt out anew shows. */
+    private void serve(Views.Svc service, String... expected) {
+        cluster.apply(first);
+        assertEquals(List.of(expected), cluster.apply(service));
+        cluster.delete(first);
+        cluster.takeWrites();
+        cluster.takeEvents();
+    }
+
+    private List<String> ips() {
+        return web.view().ingress();
+    }
+
+    @BeforeEach
+    void pools() {
+        cluster.pools(HOME);
+    }
+
+    @Test
+    void onlyTheFamilyWhoseRangeChangesIsGivenAnew() {
+        for (Views.Svc service : List.of(web.requireDual(), svc("prefers").preferDual())) {
+            serve(service, "192.0.2.11", "2001:db8::a1");
+            cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+            assertEquals(List.of("192.0.2.11", "2001:db8:1::a0"), service.view().ingress());
+            assertEquals(1, cluster.takeWrites());
+            assertTrue(
+                    cluster.takeEvents()
+                            .contains(
+                                    "IPAllocated: Assigned IP [\"192.0.2.11\" \"2001:db8:1::a0\"]: replaces [\"2001:db8::a1\"]"),
+                    "old and new");
+            cluster.delete(service);
+            pools();
+        }
+    }
+
+    @Test
+    void aFamilyThatComesAndGoesLeavesTheOtherAlone() {
+        serve(web, "192.0.2.11");
+        assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.requireDual()));
+        assertEquals(List.of("192.0.2.11"), cluster.apply(web.single()));
+        assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.preferDual()));
+        assertEquals(
+                List.of("2001:db8::a0"), cluster.apply(web.single().clusterIps("fd00::1")), "the other way round too");
+        Views.Svc other = svc("other");
+        assertEquals(List.of("192.0.2.10"), cluster.apply(other));
+        assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.requireDual()), "the same as before");
+    }
+
+    @Test
+    void whoNeedsTwoKeepsOneWhenNobodyHasBoth() {
+        cluster.pools(pool("home", "192.0.2.10-192.0.2.20"));
+        cluster.apply(svc("lower"));
+        assertEquals(List.of("192.0.2.11"), cluster.apply(web));
+        assertEquals(List.of("192.0.2.11"), cluster.apply(web.requireDual()));
+        assertEquals("SecondFamilyMissing", web.condition().orElseThrow().reason());
+        assertEquals(List.of(), cluster.apply(svc("new").requireDual()), "nothing is given by halves");
+        pools();
+        assertEquals(List.of("192.0.2.11", "2001:db8::a0"), ips());
+    }
+
+    @Test
+    void aFixedAddressStaysWhenItIsNotAskedForAnyMore() {
+        serve(web.requests("192.0.2.17"), "192.0.2.17");
+        assertEquals(List.of("192.0.2.17"), cluster.apply(web.requests("")));
+        assertEquals(0, cluster.takeWrites());
+    }
+
+    @Test
+    void ofWhatIsAskedForTheRestStays() {
+        web.requireDual().annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.17,2001:db8::a7"));
+        serve(web, "192.0.2.17", "2001:db8::a7");
+        cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+        assertEquals(List.of("192.0.2.17"), ips());
+        assertTrue(cluster.takeEvents().getLast().startsWith("AllocationFailed"));
+        assertEquals("NotAllowed", web.condition().orElseThrow().reason());
+    }
+
+    @Test
+    void aPoolThatIsGoneForAMomentIsNoChange() {
+        Pool spare = pool("spare", "198.51.100.0/28");
+        cluster.pools(HOME, spare);
+        serve(web, "192.0.2.11");
+        for (Pool again : List.of(HOME, pool("renamed", "192.0.2.0/24"))) {
+            cluster.pools(spare);
+            cluster.pass(MOMENT);
+            assertEquals(List.of("192.0.2.11"), ips());
+            cluster.restart();
+            cluster.pass(MOMENT);
+            assertEquals(0, cluster.takeWrites(), "the restart begins the moment anew");
+            cluster.pools(spare, again);
+            cluster.pass(MOMENT.multipliedBy(2));
+            assertEquals(List.of("192.0.2.11"), ips());
+        }
+        assertEquals("renamed", web.view().annotations().allocatedFrom().orElseThrow());
+        assertEquals(1, cluster.takeWrites(), "the new name");
+        cluster.pools(spare);
+        cluster.pass(MOMENT.multipliedBy(2));
+        assertEquals(List.of("198.51.100.0"), ips());
+        cluster.pools(spare, HOME);
+        assertEquals(List.of("198.51.100.0"), ips(), "what it has it keeps");
+    }
+
+    @Test
+    void withoutAnyPoolAMomentIsNoChangeEither() {
+        serve(web, "192.0.2.11");
+        cluster.pools();
+        assertEquals(List.of("192.0.2.11"), ips());
+        cluster.pass(MOMENT.multipliedBy(2));
+        assertEquals(List.of(), ips());
+        assertEquals("NoPools", web.condition().orElseThrow().reason());
+    }
+
+    @Test
+    void whoAsksForSomethingElseMeanwhileGetsItAtOnce() {
+        Pool spare = pool("spare", "198.51.100.0/28");
+        cluster.pools(HOME, spare);
+        serve(web, "192.0.2.11");
+        cluster.pools(spare);
+        assertEquals(List.of("198.51.100.7"), cluster.apply(web.requests("198.51.100.7")));
+    }
+
+    @Test
+    void aPoolThatComesBackLateServesThoseFirstWhoHadAnAddressOfIt() {
+        Views.Svc waits = svc("waits").created(0);
+        cluster.apply(first);
+        cluster.apply(web);
+        Views.Svc third = svc("third").created(3).preferDual();
+        assertEquals(List.of("192.0.2.12", "2001:db8::a1"), cluster.apply(third));
+        cluster.delete(first);
+        cluster.pools();
+        cluster.pass(MOMENT.multipliedBy(2));
+        cluster.apply(waits);
+        cluster.restart();
+        cluster.pools(pool("half", "192.0.2.10-192.0.2.11"));
+        assertEquals(List.of("192.0.2.11"), ips());
+        assertEquals(List.of("192.0.2.10"), waits.view().ingress(), "the oldest, but it never had any");
+        cluster.pools(HOME);
+        assertEquals(List.of("192.0.2.12", "2001:db8::a1"), third.view().ingress());
+    }
+
+    @Test
+    void aServiceThatLosesAFamilyMovesToAPoolWithBoth() {
+        serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
+        Pool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
+        cluster.pools(HOME, both);
+        cluster.pools(pool("home", "2001:db8::a0/124"), both);
+        assertEquals(2, ips().size());
+        assertEquals("both", web.view().annotations().allocatedFrom().orElseThrow());
+    }
+
+    @Test
+    void aServiceThatNeverHadBothFamiliesStays() {
+        Pool four = pool("home", "192.0.2.10-192.0.2.20");
+        cluster.pools(four);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(web.preferDual()));
+        cluster.pools(four, pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("192.0.2.10"), ips());
+    }
+
+    @Test
+    void aServiceThatRequestsItsPoolKeepsTheRemainingFamily() {
+        serve(web.preferDual().annotated(Map.of("metallb.io/address-pool", "home")), "192.0.2.11", "2001:db8::a1");
+        cluster.pools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        assertEquals(List.of("2001:db8::a1"), ips());
+    }
+
+    @Test
+    void ofAPoolThatIsSplitByFamilyTheFirstAddressStays() {
+        serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
+        cluster.pools();
+        cluster.pools(pool("six", "2001:db8::a0/124"));
+        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips(), "the other half may follow");
+        cluster.pools(pool("six", "2001:db8::a0/124"), pool("four", "192.0.2.10-192.0.2.20"));
+        assertEquals(List.of("192.0.2.11"), ips());
+        String said = cluster.takeEvents().getLast();
+        assertTrue(said.startsWith("AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "), said);
+        assertTrue(said.endsWith("It previously had [\"2001:db8::a1\"]"), said);
+        cluster.pools(HOME);
+        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
+    }
+
+    @Test
+    void whoSharesAndIsEditedOneAfterTheOtherStaysTogether() {
+        Views.Svc udp = svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        Views.Svc tcp = svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        serve(udp, "192.0.2.11");
+        cluster.apply(tcp.has("192.0.2.11"));
+        cluster.takeWrites();
+
+        assertEquals(List.of("192.0.2.11"), cluster.apply(udp.local("app=dns")));
+        cluster.pass(MOMENT);
+        assertEquals(List.of("192.0.2.11"), cluster.apply(tcp.local("app=dns")));
+        cluster.pass(MOMENT);
+        assertEquals(List.of("192.0.2.11"), udp.view().ingress());
+        assertEquals(0, cluster.takeWrites());
+
+        cluster.apply(udp.local("app=other"));
+        cluster.pass(MOMENT.multipliedBy(2));
+        assertEquals(List.of("192.0.2.10"), udp.view().ingress(), "the others do not follow");
+        assertEquals(List.of("192.0.2.11"), tcp.view().ingress());
+    }
+
+    @Test
+    void whoIsStillOnASharedAddressGoesBeforeThoseWhoWaitForIt() {
+        cluster.pools(pool("one", "192.0.2.10/32"));
+        Views.Svc udp = svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        Views.Svc tcp = svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        cluster.apply(udp);
+        cluster.apply(tcp);
+        cluster.apply(web);
+        cluster.apply(udp.local("app=dns"));
+        cluster.delete(tcp);
+        assertEquals(List.of("192.0.2.10"), udp.view().ingress());
+        assertEquals(List.of(), ips());
+    }
+
+    @Test
+    void whatAServiceHadIsAWishAndNoRight() {
+        serve(web, "192.0.2.11");
+        cluster.apply(web.type("ClusterIP"));
+        assertEquals(List.of("192.0.2.11"), cluster.apply(web.type("LoadBalancer")), "nobody else has it");
+        cluster.apply(web.type("ClusterIP"));
+        Views.Svc other = svc("other").requests("192.0.2.11");
+        cluster.apply(other);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(web.type("LoadBalancer")));
+        cluster.delete(other);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(web), "no need to move");
+
+        ServiceAllocation mail = new ServiceAllocation(1, Set.of("mail"), List.of(), List.of());
+        cluster.pools(pinned("home", mail, "192.0.2.10-192.0.2.20"), pool("plain", "198.51.100.0/28"));
+        assertEquals(List.of("198.51.100.0"), ips());
+    }
+
+    @Test
+    void oneMadeAnewHasNoPast() {
+        serve(web, "192.0.2.11");
+        cluster.delete(web);
+        assertEquals(List.of("192.0.2.10"), cluster.apply(svc("web")));
+    }
+
+    @Test
+    void aBackupWithoutStatusBringsTheAddressBack() {
+        serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
+        Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, web.history());
+        assertEquals(Map.of(Service.ADDRESS_HISTORY, "192.0.2.11,2001:db8::a1"), stored);
+        PlannedCluster fresh = new PlannedCluster();
+        Views.Svc restored = svc("web").created(9).requireDual().annotated(stored);
+        fresh.apply(restored);
+        fresh.apply(svc("other"));
+        fresh.pools(HOME);
+        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), restored.view().ingress());
+    }
+
+    @Test
+    void whateverTheAnnotationSaysIsHarmless() {
+        for (String text : List.of(
+                ",,, ,",
+                "a".repeat(200_000),
+                "192.0.2.999,203.0.113.1,192.0.2.0/24,fe80::1%eth0",
+                "\u0000\u00a0",
+                "198.51.100.1,".repeat(20_000))) {
+            Views.Svc odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
+            assertEquals(List.of("192.0.2.10"), cluster.apply(odd));
+            assertTrue(odd.history().length() < 100);
+            cluster.delete(odd);
+        }
+        Views.Svc blanks = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
+        assertEquals(List.of("192.0.2.15"), cluster.apply(blanks));
+    }
+
+    @Test
+    void theAnnotationKeepsTheLastThreeOfEachFamily() {
+        serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
+        for (int i = 2; i < 7; i++) {
+            web.annotated(Map.of(
+                    Service.ADDRESS_HISTORY,
+                    web.history(),
+                    "metallb.io/loadBalancerIPs",
+                    "192.0.2.1" + i + ",2001:db8::a" + i));
+            cluster.apply(web);
+        }
+        assertEquals("192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4", web.history());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.metallbj.controller.service.plan;
+
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Services and pools of a test, planned as the loop does it, with a clock that only the test moves, and controllers that come and go. */
+final class PlannedCluster {
+    private static final int ENDLESS = 2_000;
+
+    private final Map<ServiceKey, Views.Svc> services = new TreeMap<>();
+    private final List<ServiceEvent> events = new ArrayList<>();
+    private List<Pool> pools = List.of();
+    private Allocator allocator = new Allocator();
+    private ServicePlanner planner = new ServicePlanner(allocator, "");
+    private WaitingServices waiting = new WaitingServices();
+    private long now;
+    private int writes;
+
+    /** Replaces all pools. */
+    void pools(Pool... next) {
+        pools = List.of(next);
+        allocator.setPools(pools, Map.of());
+        Collection<ServiceView> all =
+                services.values().stream().map(Views.Svc::view).toList();
+        planner.adopt(all);
+        settle(all.stream()
+                .sorted(ServicePlanner.ASSIGNED_FIRST)
+                .map(ServiceView::key)
+                .toList());
+    }
+
+    /** A Service came or was edited; returns its addresses. */
+    List<String> apply(Views.Svc service) {
+        services.put(service.key(), service);
+        settle(List.of(service.key()));
+        return service.view().ingress();
+    }
+
+    void delete(Views.Svc service) {
+        services.remove(service.key());
+        settle(waiting.afterDeletion(planner.forget(service.key())));
+    }
+
+    /** Another controller takes over, which knows nothing but what is stored. */
+    void restart() {
+        allocator = new Allocator();
+        planner = new ServicePlanner(allocator, "");
+        waiting = new WaitingServices();
+        pools(pools.toArray(Pool[]::new));
+    }
+
+    void pass(Duration time) {
+        now += time.toNanos();
+        settle(waiting.overdue(now));
+    }
+
+    /** Every Service that is there. */
+    Collection<Views.Svc> services() {
+        return services.values();
+    }
+
+    List<Pool> inForce() {
+        return pools;
+    }
+
+    /** Whether the Service is given time to come back to what it has. */
+    boolean isInLimbo(ServiceKey service) {
+        return waiting.waiting(service)
+                .filter(Waiting.ForReturn.class::isInstance)
+                .isPresent();
+    }
+
+    /** How much has been written since the last call. */
+    int takeWrites() {
+        int taken = writes;
+        writes = 0;
+        return taken;
+    }
+
+    /** The messages of the events since the last call, with their reasons. */
+    List<String> takeEvents() {
+        List<String> taken = events.stream()
+                .map(event -> event.reason() + ": " + event.message())
+                .toList();
+        events.clear();
+        return taken;
+    }
+
+    private void settle(List<ServiceKey> first) {
+        Deque<ServiceKey> queue = new ArrayDeque<>(first);
+        for (int passes = 0; !queue.isEmpty(); passes++) {
+            if (passes > ENDLESS) {
+                throw new AssertionError("never settles: " + queue);
+            }
+            Optional<Views.Svc> service = Optional.ofNullable(services.get(queue.remove()));
+            service.ifPresent(present -> queue.addAll(plan(present)));
+        }
+    }
+
+    private List<ServiceKey> plan(Views.Svc service) {
+        ServiceView view = service.view();
+        Plan plan = planner.plan(view, now);
+        List<ServiceKey> next = new ArrayList<>(waiting.after(view, plan));
+        if (plan.write().isPresent()) {
+            writes++;
+            events.addAll(plan.events());
+            service.carryOut(plan, allocator);
+            next.add(view.key());
+        }
+        return next;
+    }
+}
