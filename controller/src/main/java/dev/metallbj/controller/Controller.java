@@ -295,7 +295,7 @@ public final class Controller implements AutoCloseable {
             webhooksOnly.get().start(cachesRead::holds);
             return;
         }
-        speakers.start(rights, reconciler::speakerSays);
+        speakers.start(rights, reconciler::speakerChanged);
         Health.Loop loop = health.loop("reconciler");
         HeapAfterBurst heap = new HeapAfterBurst();
         thread.every(HEARTBEAT, () -> {

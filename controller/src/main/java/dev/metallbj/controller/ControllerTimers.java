@@ -16,5 +16,5 @@ public record ControllerTimers(
 
     /** The values used in production. */
     public static final ControllerTimers DEFAULT =
-            new ControllerTimers(ServicePlanner.PATIENCE, Duration.ofSeconds(30), Duration.ofMinutes(1));
+            new ControllerTimers(ServicePlanner.GRACE_PERIOD, Duration.ofSeconds(30), Duration.ofMinutes(1));
 }

@@ -114,7 +114,7 @@ final class AnnouncerWatch implements AutoCloseable {
     }
 
     /** Whether its speaker is ready, as far as anybody knows: without any ready Pod those of the speakers may have other labels. Any thread. */
-    boolean maySpeak(String node) {
+    boolean mayHaveReadySpeaker(String node) {
         return speaking.isEmpty() || speaking.containsValue(node);
     }
 

@@ -54,14 +54,14 @@ public final class NodesWithoutImage {
             said.remove(node);
         } else if (!processor.get().equals(found.put(node, processor.get()))) {
             said.remove(node);
-            say(node, processor.get());
+            emitEvent(node, processor.get());
         }
     }
 
     /** This controller leads. */
     public synchronized void begun() {
         leads = true;
-        found.forEach(this::say);
+        found.forEach(this::emitEvent);
     }
 
     /** It does no more. */
@@ -74,7 +74,7 @@ public final class NodesWithoutImage {
         return labels == null ? Optional.empty() : processors.missing(labels);
     }
 
-    private void say(String node, String processor) {
+    private void emitEvent(String node, String processor) {
         if (!leads || !said.add(node)) {
             return;
         }

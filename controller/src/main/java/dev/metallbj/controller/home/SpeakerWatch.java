@@ -22,7 +22,7 @@ public final class SpeakerWatch implements AutoCloseable {
     private static final String PREFIX = Component.speaker("").name();
 
     private final AnnouncerWatch announcers;
-    private final AwayReports reports;
+    private final SpeakerStateWatch reports;
     private final L2StatusReader statuses;
     private volatile Consumer<String> listener = _ -> {};
 
@@ -35,8 +35,8 @@ public final class SpeakerWatch implements AutoCloseable {
     public SpeakerWatch(KubernetesClient client, String namespace) {
         this.announcers = new AnnouncerWatch(client, namespace, node -> listener.accept(node));
         this.statuses = new L2StatusReader(client, namespace);
-        this.reports =
-                new AwayReports(client, namespace, object -> node(object).ifPresent(node -> listener.accept(node)));
+        this.reports = new SpeakerStateWatch(
+                client, namespace, object -> node(object).ifPresent(node -> listener.accept(node)));
     }
 
     /**
@@ -76,7 +76,7 @@ public final class SpeakerWatch implements AutoCloseable {
     }
 
     /** The nodes for which {@link #awayFromHome} names Services. Any thread. */
-    public Set<String> nodesWithGuests() {
+    public Set<String> reportingNodes() {
         Set<String> nodes = new HashSet<>();
         reports.objects().forEach(object -> node(object).ifPresent(nodes::add));
         return nodes;
@@ -84,12 +84,14 @@ public final class SpeakerWatch implements AutoCloseable {
 
     /** The Services that the speaker of this node announces for some time already and that are not at home there. What one that is gone has said last does not count. Any thread. */
     public Set<ServiceKey> awayFromHome(String node) {
-        return announcers.maySpeak(node) ? reports.of(Component.speaker(node).name()) : Set.of();
+        return announcers.mayHaveReadySpeaker(node)
+                ? reports.of(Component.speaker(node).name())
+                : Set.of();
     }
 
     /** Returns whether the node is Ready and has a ready speaker, as far as is known. Any thread. */
     public boolean isLive(String node) {
-        return announcers.maySpeak(node) && !announcers.isNotReady(node);
+        return announcers.mayHaveReadySpeaker(node) && !announcers.isNotReady(node);
     }
 
     /**
@@ -100,7 +102,7 @@ public final class SpeakerWatch implements AutoCloseable {
         return announcers.hasOlderPods()
                 || reports.olderObjects().stream()
                         .flatMap(object -> node(object).stream())
-                        .anyMatch(announcers::maySpeak);
+                        .anyMatch(announcers::mayHaveReadySpeaker);
     }
 
     /** Returns the reader of the speakers' ServiceL2Status objects. */

@@ -7,25 +7,25 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.RepeatedRequests;
+import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.plan.WaitingServices;
-import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.state.HomePlan;
-import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.state.StoredStatePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
-import dev.metallbj.controller.service.watch.KnownServices;
-import dev.metallbj.controller.service.write.Contests;
-import dev.metallbj.controller.service.write.StaleConditions;
+import dev.metallbj.controller.service.watch.LatestServiceCache;
+import dev.metallbj.controller.service.write.ConditionRefreshQueue;
 import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.controller.service.write.StatusWriter;
-import dev.metallbj.controller.service.write.StatusWrites;
+import dev.metallbj.controller.service.write.WriteConflictDetector;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,21 +48,21 @@ import java.util.stream.Stream;
  * <p>Nothing is decided before the first configuration: then every status is taken into account first, and only then are addresses given out. So a
  * restart costs no Service its address.
  */
-final class AssignmentLoop implements StatusWrites.Owner {
+final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     private final Allocator allocator;
     private final ServicePlanner planner;
     private final WaitingServices waiting = new WaitingServices();
-    private final KnownServices services;
+    private final LatestServiceCache services;
     private final ReconcilerThread thread;
-    private final StatusWrites writes;
-    private final PlannedWrites planned;
-    private final ServiceHomes homes;
+    private final StatusWriteQueue writes;
+    private final PlanSubmitter planned;
+    private final HomePlanner homes;
     private final StoredStatePlanner states;
     private final Set<ServiceKey> annotationRetries = new HashSet<>();
-    private final StaleConditions stale = new StaleConditions();
-    private final Contests contests = new Contests();
-    private final AssignmentReport report;
+    private final ConditionRefreshQueue stale = new ConditionRefreshQueue();
+    private final WriteConflictDetector contests = new WriteConflictDetector();
+    private final AssignmentReporter report;
     private final Runnable afterwards;
     // Services to look at, in this order. Filled while one is planned, so that a chain of consequences needs no
     // recursion.
@@ -89,7 +89,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
      *
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param annotationCopies whether to copy the home node and the address history into annotations
-     * @param surroundings what homes are chosen by
+     * @param inputs what homes are chosen by
      * @param requests runs what blocks
      * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      * @param afterwards is called when allocator or waiting Services may have changed
@@ -98,22 +98,22 @@ final class AssignmentLoop implements StatusWrites.Owner {
             String lbClass,
             Duration gracePeriod,
             boolean annotationCopies,
-            KnownServices.Cache cache,
-            ServiceHomes.Surroundings surroundings,
+            LatestServiceCache.Cache cache,
+            HomePlanner.ClusterInputs inputs,
             ReconcilerThread thread,
             Executor requests,
             StatusWriter writer,
-            AssignmentReport report,
+            AssignmentReporter report,
             DoubleSupplier random,
             Runnable afterwards) {
         this.allocator = new Allocator();
         this.planner = new ServicePlanner(allocator, lbClass, gracePeriod);
-        this.homes = new ServiceHomes(allocator, surroundings);
+        this.homes = new HomePlanner(allocator, inputs);
         this.states = new StoredStatePlanner(allocator, annotationCopies);
-        this.services = new KnownServices(cache);
+        this.services = new LatestServiceCache(cache);
         this.thread = thread;
-        this.writes = new StatusWrites(thread, requests, writer, this, random);
-        this.planned = new PlannedWrites(writes, report);
+        this.writes = new StatusWriteQueue(thread, requests, writer, this, random);
+        this.planned = new PlanSubmitter(writes, report);
         this.report = report;
         this.afterwards = afterwards;
     }
@@ -142,7 +142,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         }
         ours.sort(ServicePlanner.ASSIGNED_FIRST);
         ours.forEach(service -> agenda.add(service.key()));
-        lookAtAll();
+        reconcileAll();
     }
 
     /** Says which addresses nodes have, each with the name of one; nobody loses any by that. */
@@ -156,7 +156,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
             ours().stream()
                     .filter(service -> service.state().home().isPresent())
                     .forEach(service -> agenda.add(service.key()));
-            workOff();
+            drainAgenda();
         }
     }
 
@@ -174,13 +174,13 @@ final class AssignmentLoop implements StatusWrites.Owner {
         boolean news = planner.explainMissingPools(oldConfigMap);
         if (news && lacksPools()) {
             agenda.addAll(waiting.all());
-            workOff();
+            drainAgenda();
         }
     }
 
-    private void lookAtAll() {
+    private void reconcileAll() {
         if (!held) {
-            workOff();
+            drainAgenda();
             phase = Phase.RUNNING;
         }
     }
@@ -191,7 +191,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
             agenda.add(service);
         } else if (phase == Phase.RUNNING) {
             decide(service, true);
-            workOff();
+            drainAgenda();
         }
     }
 
@@ -213,21 +213,21 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     /** Services whose users want another home: from now on they are given one, because speakers have had the time to say where each is now. */
-    List<ServiceKey> askedForAnotherHome() {
-        return homes.askedForAnother(ours());
+    List<ServiceKey> rebalanceRequests() {
+        return homes.rebalanceRequests(ours());
     }
 
-    /** What is known is incomplete: changes are taken in, and decided on only when {@link #goOn} says that nothing is missing. */
+    /** What is known is incomplete: changes are taken in, and decided on only when {@link #resume} says that nothing is missing. */
     void hold() {
         held = true;
         services.forgetAnswers();
     }
 
     /** Decides on all that has come since {@link #hold}. */
-    void goOn() {
+    void resume() {
         held = false;
         if (phase != Phase.WITHOUT_CONFIGURATION) {
-            lookAtAll();
+            reconcileAll();
         }
     }
 
@@ -236,7 +236,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         services.forget(service);
         if (phase != Phase.WITHOUT_CONFIGURATION) {
             release(service);
-            workOff();
+            drainAgenda();
         }
     }
 
@@ -268,7 +268,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     @Override
-    public void decideAgain(ServiceKey service) {
+    public void reconcileAgain(ServiceKey service) {
         changed(service);
     }
 
@@ -289,7 +289,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return waiting;
     }
 
-    StatusWrites writes() {
+    StatusWriteQueue writes() {
         return writes;
     }
 
@@ -304,7 +304,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return ours;
     }
 
-    private void workOff() {
+    private void drainAgenda() {
         if (held) {
             return;
         }
@@ -314,18 +314,18 @@ final class AssignmentLoop implements StatusWrites.Owner {
             }
             stale.take().forEach(service -> decide(service, true));
         } while (!agenda.isEmpty());
-        countTime();
+        scheduleRefill();
         afterwards.run();
     }
 
-    private void countTime() {
+    private void scheduleRefill() {
         if (!counting && !stale.isIdle()) {
             counting = true;
-            thread.after(StaleConditions.REFILL, () -> {
+            thread.after(ConditionRefreshQueue.REFILL, () -> {
                 counting = false;
                 if (!writes.isClosed()) {
                     stale.refill();
-                    workOff();
+                    drainAgenda();
                 }
             });
         }
@@ -342,7 +342,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
             reserve(latest.get(), view);
         } else if (!planner.isOurs(view)) {
             release(key);
-        } else if (!leftAlone(key)) {
+        } else if (!isPausedByConflict(key)) {
             Plan plan = plan(view);
             HomePlan home = homes.plan(view, plan, System.nanoTime());
             StoredStatePlanner.Decision stored = states.plan(view, plan, home, System.nanoTime());
@@ -366,7 +366,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
     /** Older speakers forget a home node two minutes after its annotation is removed, so it must be written again. */
     private void retryAnnotations(ServiceKey key) {
         if (annotationRetries.add(key)) {
-            thread.after(RepeatedRequests.WINDOW, () -> {
+            thread.after(CorrectionRateLimiter.WINDOW, () -> {
                 annotationRetries.remove(key);
                 changed(key);
             });
@@ -378,26 +378,26 @@ final class AssignmentLoop implements StatusWrites.Owner {
         homes.follow(plan);
         agenda.addAll(waiting.after(view, plan));
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForReturn place) {
-            lookAgainAt(place.until());
+            reconcileAgainAt(place.until());
         }
         return plan;
     }
 
     /** The Services of one pool have one time in common. */
-    private void lookAgainAt(long time) {
+    private void reconcileAgainAt(long time) {
         if (alarms.add(time)) {
             thread.after(Duration.ofNanos(time - System.nanoTime()), () -> {
                 alarms.remove(time);
                 if (phase != Phase.ENDED) {
                     agenda.addAll(waiting.overdue(System.nanoTime()));
-                    workOff();
+                    drainAgenda();
                 }
             });
         }
     }
 
     /** While another controller undoes what is written, deciding at once would only make it write again. */
-    private boolean leftAlone(ServiceKey key) {
+    private boolean isPausedByConflict(ServiceKey key) {
         long now = System.nanoTime();
         if (!contests.isPaused(key, now)) {
             return false;

@@ -10,17 +10,17 @@ import dev.metallbj.controller.lease.Term;
 import dev.metallbj.controller.pool.ConfigSource;
 import dev.metallbj.controller.pool.OldConfigMap;
 import dev.metallbj.controller.service.report.AllocatorMetrics;
-import dev.metallbj.controller.service.report.AssignmentReport;
-import dev.metallbj.controller.service.report.PendingServices;
+import dev.metallbj.controller.service.report.AssignmentReporter;
+import dev.metallbj.controller.service.report.PendingServiceReporter;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceViews;
-import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
-import dev.metallbj.controller.service.watch.MissingPools;
-import dev.metallbj.controller.service.watch.WatchGap;
-import dev.metallbj.controller.service.watch.WatchedServices;
+import dev.metallbj.controller.service.watch.LegacyConfigLookup;
+import dev.metallbj.controller.service.watch.RelistTracker;
+import dev.metallbj.controller.service.watch.ServiceEventSource;
 import dev.metallbj.controller.service.write.ApiStatusWriter;
-import dev.metallbj.controller.service.write.StatusWrites;
+import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
 import dev.metallbj.runtime.kubernetes.Listings;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -92,14 +92,14 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
-    private final MissingPools missingPools;
+    private final LegacyConfigLookup missingPools;
     private final EventRecorder events;
     private final ClientMetrics clientMetrics;
     private final ThreadPoolExecutor requests;
-    private final WatchedServices watched;
-    private final WatchGap gap;
+    private final ServiceEventSource watched;
+    private final RelistTracker gap;
     private final AllocatorMetrics allocatorMetrics;
-    private final PendingServices pending;
+    private final PendingServiceReporter pending;
     private final Histogram passes;
     private final TermListener listener;
     private volatile boolean deciding;
@@ -108,7 +108,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private Optional<InForce> inForce = Optional.empty();
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
     private Optional<AssignmentLoop> loop = Optional.empty();
-    private Optional<HomeCorrections> corrections = Optional.empty();
+    private Optional<HomeMoveScheduler> corrections = Optional.empty();
     private boolean measuring;
 
     /**
@@ -143,17 +143,17 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.thread = thread;
         this.configuration = configuration;
         this.speakers = speakers;
-        this.missingPools = new MissingPools(oldConfiguration::found, oldConfiguration::look, thread);
+        this.missingPools = new LegacyConfigLookup(oldConfiguration::found, oldConfiguration::look, thread);
         this.events = events;
         this.clientMetrics = clientMetrics;
-        this.requests = WorkThreads.onDemand("status-write", StatusWrites.IN_FLIGHT + 1);
-        this.watched = new WatchedServices(this::deleted, this::changedWhileDeleted);
-        this.gap = new WatchGap(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
+        this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.IN_FLIGHT + 1);
+        this.watched = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
+        this.gap = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
             watched.startAgain();
-            loop.ifPresent(AssignmentLoop::goOn);
+            loop.ifPresent(AssignmentLoop::resume);
         });
         this.allocatorMetrics = new AllocatorMetrics(metrics);
-        this.pending = new PendingServices(metrics);
+        this.pending = new PendingServiceReporter(metrics);
         this.passes = metrics.histogram(
                         "metallb_controller_reconcile_duration_seconds",
                         "Time to process one change to a service or to the configuration, including its"
@@ -272,7 +272,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             thread.after(CATCH_UP_CHECK, () -> beginWhenCaughtUp(term, lastWrite, latest));
             return;
         }
-        AssignmentReport report = new AssignmentReport(events::record);
+        AssignmentReporter report = new AssignmentReporter(events::record);
         rejectedWrites = report.rejectedWrites();
         // A fresh one: what an earlier term knew is as old as its end.
         AssignmentLoop begun = new AssignmentLoop(
@@ -280,7 +280,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 gracePeriod,
                 annotationCopies,
                 watched,
-                new ServiceHomes.Surroundings(
+                new HomePlanner.ClusterInputs(
                         () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), watched::revision),
                 thread,
                 requests,
@@ -296,7 +296,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         }
         listener.begun(term);
         decideOnAll();
-        corrections = Optional.of(new HomeCorrections(thread, requests, speakers, begun, homeCorrectionDelay));
+        corrections = Optional.of(new HomeMoveScheduler(thread, requests, speakers, begun, homeCorrectionDelay));
         deciding = true;
     }
 
@@ -313,7 +313,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             rejectedWrites = Map.of();
             ending.end();
             loop = Optional.empty();
-            corrections.ifPresent(HomeCorrections::end);
+            corrections.ifPresent(HomeMoveScheduler::end);
             corrections = Optional.empty();
             allocatorMetrics.show(Map.of());
             pending.clear();
@@ -330,7 +330,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     }
 
     /** The readiness, version or report of this node's speaker has changed. Any thread; returns at once. */
-    public void speakerSays(String node) {
+    public void speakerChanged(String node) {
         thread.execute(() -> {
             loop.ifPresent(current -> current.setOlderSpeakers(speakers.hasOlderSpeakers()));
             corrections.ifPresent(current -> current.reportChanged(node));
@@ -371,7 +371,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         long end = System.nanoTime() + limit.toNanos();
         thread.execute(() -> {
             loop.ifPresent(AssignmentLoop::end);
-            corrections.ifPresent(HomeCorrections::end);
+            corrections.ifPresent(HomeMoveScheduler::end);
             requests.shutdown();
         });
         boolean done = requests.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS);

@@ -43,7 +43,7 @@ record PoolValidator(
     private static final int MAX_ENTRIES = 10_000;
 
     private static final String GRACE_PERIOD_NOTE =
-            " after " + ServicePlanner.PATIENCE.toSeconds() + " s, unless another pool contains them by then";
+            " after " + ServicePlanner.GRACE_PERIOD.toSeconds() + " s, unless another pool contains them by then";
 
     /** The number of Services or node addresses that a warning lists. */
     private static final int MAX_LISTED = 10;

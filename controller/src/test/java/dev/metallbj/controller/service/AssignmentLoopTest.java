@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.service.plan.StatusWrite;
-import dev.metallbj.controller.service.report.AssignmentReport;
-import dev.metallbj.controller.service.report.PendingServices;
+import dev.metallbj.controller.service.report.AssignmentReporter;
+import dev.metallbj.controller.service.report.PendingServiceReporter;
 import dev.metallbj.controller.service.request.AssignedCondition;
-import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.write.StatusChange;
-import dev.metallbj.controller.service.write.StatusWrites;
+import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.Metrics;
 import java.util.ArrayList;
@@ -44,20 +44,20 @@ class AssignmentLoopTest {
     private final StoredServices services = new StoredServices();
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
-    private final ExecutorService requests = Executors.newFixedThreadPool(StatusWrites.IN_FLIGHT);
+    private final ExecutorService requests = Executors.newFixedThreadPool(StatusWriteQueue.IN_FLIGHT);
     private AssignmentLoop loop = loop();
 
     private AssignmentLoop loop() {
         return new AssignmentLoop(
                 "",
-                ServicePlanner.PATIENCE,
+                ServicePlanner.GRACE_PERIOD,
                 true,
                 services,
-                new ServiceHomes.Surroundings(Optional::empty, services::revision),
+                new HomePlanner.ClusterInputs(Optional::empty, services::revision),
                 thread,
                 requests,
                 services,
-                new AssignmentReport((about, type, reason, message) ->
+                new AssignmentReporter((about, type, reason, message) ->
                         events.add(about.name() + " " + type.text() + " " + reason + ": " + message)),
                 () -> 0.5,
                 () -> {});
@@ -161,7 +161,7 @@ class AssignmentLoopTest {
         assertEquals(Map.of(), services.takeWrites(), "nothing is decided yet");
         services.delete(holder);
         on(() -> loop.deleted(holder));
-        on(() -> loop.goOn());
+        on(() -> loop.resume());
         settle(2);
 
         assertEquals(List.of("192.0.2.1"), services.ips(heir));
@@ -186,7 +186,7 @@ class AssignmentLoopTest {
         on(() -> loop.deleted(old));
         settle(0);
         assertEquals(Map.of(), services.takeWrites());
-        on(() -> loop.goOn());
+        on(() -> loop.resume());
         settle(1);
 
         assertEquals(List.of("192.0.2.1"), services.ips(heir));
@@ -337,7 +337,7 @@ class AssignmentLoopTest {
     @Test
     void theOldestIsServedFirstAlsoWhileItsComplaintIsBeingWritten() throws Exception {
         List<ServiceKey> keys = new ArrayList<>();
-        for (int i = 0; i < StatusWrites.IN_FLIGHT + 4; i++) {
+        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 4; i++) {
             keys.add(services.create("w" + (char) ('z' - i), i, Map.of()));
         }
         services.stall();
@@ -367,7 +367,7 @@ class AssignmentLoopTest {
         ServiceKey key = services.create("old", 1, Map.of());
         configure(pool("green", "192.0.2.1/32"));
         settle(1);
-        StatusWrite bare = new StatusWrite(List.of("192.0.2.1"), Optional.of("green"), Optional.empty());
+        DesiredStatus bare = new DesiredStatus(List.of("192.0.2.1"), Optional.of("green"), Optional.empty());
         services.write(StatusChange.of(services.get(key).orElseThrow(), bare, List.of()));
         services.takeWrites();
         events.clear();
@@ -386,11 +386,11 @@ class AssignmentLoopTest {
     void theLogNamesTheOldestWithTheirWords() throws Exception {
         crowd(SOME);
 
-        List<String> longest = on(() -> PendingServices.longest(loop.waiting(), loop::words));
+        List<String> longest = on(() -> PendingServiceReporter.longest(loop.waiting(), loop::words));
 
         assertEquals(10, longest.size());
         assertEquals("shop/w0: exhausted: " + GREEN + HELP, longest.getFirst());
-        on(() -> new PendingServices(new Metrics()).log(loop.waiting(), loop::words));
+        on(() -> new PendingServiceReporter(new Metrics()).log(loop.waiting(), loop::words));
     }
 
     /** One has the only address, and all others wait for it; everybody has been told. */

@@ -13,10 +13,10 @@ import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.NodeFacts;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Views;
-import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
-import dev.metallbj.controller.service.state.ServiceHomes;
+import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,14 +47,14 @@ class ServiceHomesTest {
     private AssignmentLoop loop() {
         return new AssignmentLoop(
                 "",
-                ServicePlanner.PATIENCE,
+                ServicePlanner.GRACE_PERIOD,
                 annotationCopies,
                 services,
-                new ServiceHomes.Surroundings(() -> announcers, services::revision),
+                new HomePlanner.ClusterInputs(() -> announcers, services::revision),
                 thread,
                 Runnable::run,
                 services,
-                new AssignmentReport(
+                new AssignmentReporter(
                         (about, type, reason, message) -> events.add(about.name() + " " + reason + ": " + message)),
                 () -> 0.5,
                 () -> {});
@@ -207,7 +207,7 @@ class ServiceHomesTest {
         keys.forEach(this::look);
         assertEquals(Map.of(), services.takeWrites());
 
-        assertEquals(6, on(() -> loop.askedForAnotherHome().size()));
+        assertEquals(6, on(() -> loop.rebalanceRequests().size()));
         for (ServiceKey key : keys) {
             correct(key, "b");
         }

@@ -2,12 +2,12 @@ package dev.metallbj.controller.service;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
-import dev.metallbj.controller.service.watch.KnownServices;
+import dev.metallbj.controller.service.watch.LatestServiceCache;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriter;
 import dev.metallbj.runtime.kubernetes.model.Condition;
@@ -31,7 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What API server and watch are to the loop, for thousands of Services: keeps them, takes writes, and counts. The real one is in the lab's tests. */
-final class StoredServices implements KnownServices.Cache, StatusWriter {
+final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
 
     private final Map<ServiceKey, Service> stored = new ConcurrentHashMap<>();
     private final Map<ServiceKey, Integer> writes = new ConcurrentHashMap<>();
@@ -161,7 +161,7 @@ final class StoredServices implements KnownServices.Cache, StatusWriter {
         if (!old.getMetadata().getResourceVersion().equals(change.resourceVersion())) {
             return new Outcome.Outdated(Optional.of(old));
         }
-        StatusWrite write = change.write();
+        DesiredStatus write = change.write();
         Map<String, String> annotations =
                 new HashMap<>(Objects.requireNonNullElse(old.getMetadata().getAnnotations(), Map.of()));
         annotations.remove(ServiceAnnotations.ALLOCATED_FROM);

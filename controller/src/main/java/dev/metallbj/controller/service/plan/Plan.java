@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record Plan(
         ServiceKey service,
-        Optional<StatusWrite> write,
+        Optional<DesiredStatus> write,
         List<ServiceEvent> events,
         Optional<Waiting> waiting,
         Optional<Assignment> before,

@@ -12,9 +12,9 @@ import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.request.AddressTexts;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ClusterFamilies;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.RequestedAddresses.Invalid;
@@ -40,14 +40,14 @@ final class PlanningPass {
     private final Applicant applicant;
     private final Optional<String> oldConfigMap;
     private final Optional<Moment> moment;
-    private final PlanOutcome outcome;
+    private final PlanBuilder outcome;
 
     /**
      * When it is.
      *
      * @param now monotonic nanoseconds
      */
-    record Moment(Patience patience, long now) {}
+    record Moment(ReassignmentGracePeriod patience, long now) {}
 
     /**
      * Decides nothing yet.
@@ -62,7 +62,7 @@ final class PlanningPass {
         this.applicant = service.applicant();
         this.oldConfigMap = oldConfigMap;
         this.moment = moment;
-        this.outcome = new PlanOutcome(allocator, service);
+        this.outcome = new PlanBuilder(allocator, service);
     }
 
     /** @param present what the Service has, as texts; normally its status */
@@ -79,7 +79,7 @@ final class PlanningPass {
         }
         if (!allocator.hasPools()) {
             return outcome.refused(
-                    new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanTexts.noPools(oldConfigMap));
+                    new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
         }
         if (service.ipFamilyPolicy().equals("RequireDualStack")
                 && service.clusterIps().size() < 2) {
@@ -93,8 +93,8 @@ final class PlanningPass {
             case ClusterFamilies.Unknown(String problem) ->
                 outcome.untouched(warning(
                         "noclusterIPsIPFamily",
-                        "Failed to retrieve ClusterIPs IPFamily for " + AddressTexts.quoted(service.clusterIps()) + " "
-                                + service.clusterIps().getFirst() + ": " + problem));
+                        "Failed to retrieve ClusterIPs IPFamily for " + ParsedAddresses.quoted(service.clusterIps())
+                                + " " + service.clusterIps().getFirst() + ": " + problem));
             case ClusterFamilies.Known known -> converge(known, current);
         };
     }
@@ -103,12 +103,12 @@ final class PlanningPass {
         if (present.isEmpty()) {
             return List.of();
         }
-        return switch (AddressTexts.of(present)) {
-            case AddressTexts.Good good -> good.addresses();
-            case AddressTexts.Bad bad -> {
-                outcome.say(warning(
+        return switch (ParsedAddresses.of(present)) {
+            case ParsedAddresses.Good good -> good.addresses();
+            case ParsedAddresses.Bad bad -> {
+                outcome.addEvent(warning(
                         "nolbIPsIPFamily",
-                        "Failed to retrieve LBIPs IPFamily for " + AddressTexts.quoted(present) + ": "
+                        "Failed to retrieve LBIPs IPFamily for " + ParsedAddresses.quoted(present) + ": "
                                 + bad.problem()));
                 yield List.of();
             }
@@ -128,7 +128,7 @@ final class PlanningPass {
                 rest(current, families); // where it is alone, nobody else may come meanwhile
                 return outcome.plan(Optional.empty(), othersFollow);
             }
-            outcome.say(normal(
+            outcome.addEvent(normal(
                     "ClearAssignment",
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
                             + refusal.message()));
@@ -149,12 +149,12 @@ final class PlanningPass {
         if (kept.isEmpty()) {
             return outcome.refused(problem);
         }
-        outcome.say(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
+        outcome.addEvent(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
         return outcome.settled(
                 kept.get(),
                 Optional.of(new Waiting.ForCorrection()),
                 AssignedCondition.partly(
-                        PendingReason.INVALID, outcome.told(PlanTexts.keptInvalid(kept.get(), problem))));
+                        PendingReason.INVALID, outcome.told(PlanMessages.keptInvalid(kept.get(), problem))));
     }
 
     /** The first of these addresses that the Service may have by itself. */
@@ -164,8 +164,9 @@ final class PlanningPass {
                 : known(current).takeOne(families);
     }
 
-    private KnownAddresses known(Collection<IpAddress> addresses) {
-        return new KnownAddresses(allocator, applicant, service.annotations().addressPool(), addresses);
+    private PreviousAddressAssigner known(Collection<IpAddress> addresses) {
+        return new PreviousAddressAssigner(
+                allocator, applicant, service.annotations().addressPool(), addresses);
     }
 
     /** What it has, and then what it had, newest first, but for what is a node's now. */
@@ -186,7 +187,7 @@ final class PlanningPass {
                 || present.isEmpty()
                 || pool.isEmpty()
                 || allocator.hasPool(pool)
-                || !(AddressTexts.of(present) instanceof AddressTexts.Good(List<IpAddress> current))
+                || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Good(List<IpAddress> current))
                 || !asksForNothingElse(current, pool)
                 || current.stream().allMatch(address -> isInPool(address))) {
             return Optional.empty();
@@ -236,12 +237,12 @@ final class PlanningPass {
     }
 
     private Plan assign(List<IpAddress> addresses, Families families, List<IpAddress> current) {
-        String list = AddressTexts.quoted(addresses);
+        String list = ParsedAddresses.quoted(addresses);
         if (!families.sameAs(Families.of(addresses))) {
             return refusedRequest(
                     new Waiting.ForCorrection(),
                     "requested loadBalancer IP(s) " + list + " does not match the ipFamily of the service: "
-                            + PlanTexts.wanted(families),
+                            + PlanMessages.wanted(families),
                     addresses,
                     families,
                     current);
@@ -262,7 +263,7 @@ final class PlanningPass {
                         families,
                         current);
             case Assignment assignment -> {
-                outcome.say(normal("IPAllocated", "Assigned IP " + list + inPlaceOf(assignment, current)));
+                outcome.addEvent(normal("IPAllocated", "Assigned IP " + list + inPlaceOf(assignment, current)));
                 yield outcome.settled(assignment);
             }
         };
@@ -277,8 +278,9 @@ final class PlanningPass {
         if (kept.isEmpty()) {
             return outcome.refused(waiting, problem);
         }
-        String told = outcome.told(PlanTexts.keptPart(kept.get(), problem));
-        outcome.say(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + outcome.told(problem)));
+        String told = outcome.told(PlanMessages.keptPart(kept.get(), problem));
+        outcome.addEvent(
+                warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + outcome.told(problem)));
         return outcome.settled(kept.get(), Optional.of(waiting), AssignedCondition.partly(waiting.reason(), told));
     }
 
@@ -320,9 +322,9 @@ final class PlanningPass {
     }
 
     private Plan given(Assignment assignment, Families families, List<IpAddress> current) {
-        outcome.say(normal(
+        outcome.addEvent(normal(
                 "IPAllocated",
-                "Assigned IP " + AddressTexts.quoted(assignment.addresses()) + inPlaceOf(assignment, current)));
+                "Assigned IP " + ParsedAddresses.quoted(assignment.addresses()) + inPlaceOf(assignment, current)));
         return complete(assignment, families, current);
     }
 
@@ -334,7 +336,7 @@ final class PlanningPass {
                     .filter(before -> !assignment.addresses().contains(before))
                     .ifPresent(lost::add);
         }
-        return PlanTexts.inPlaceOf(lost);
+        return PlanMessages.inPlaceOf(lost);
     }
 
     /** The address of this family that it has had until now, or before it had none. */
@@ -379,7 +381,7 @@ final class PlanningPass {
         return switch (known(history(current)).second(assignment)) {
             case Assignment both -> {
                 String added = both.addresses().getLast().toString();
-                outcome.say(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
+                outcome.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
                 yield outcome.settled(both);
             }
             case Refusal refusal -> {
@@ -403,16 +405,16 @@ final class PlanningPass {
         IpFamily missing = missing(assignment);
         List<IpAddress> lost =
                 current.stream().filter(address -> address.family() == missing).toList();
-        outcome.say(normal(
+        outcome.addEvent(normal(
                 "AdditionalAssignFailed",
-                "cannot assign additional IP in " + policy + ": " + PlanTexts.withLost(refusal.message(), lost)));
-        String text = PlanTexts.without(assignment, missing, refusal);
+                "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(refusal.message(), lost)));
+        String text = PlanMessages.without(assignment, missing, refusal);
         return outcome.settled(
                 assignment,
                 Optional.of(waiting),
                 AssignedCondition.partly(
                         PendingReason.SECOND_FAMILY_MISSING,
-                        outcome.told(policy.equals("PreferDualStack") ? PlanTexts.withOtherPoolHint(text) : text)));
+                        outcome.told(policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
     }
 
     /** Requested addresses are written in the order of their texts, whatever the order of the request. */

@@ -6,8 +6,8 @@ import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.request.AddressTexts;
 import dev.metallbj.controller.service.request.ClusterFamilies;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.time.Duration;
@@ -36,24 +36,24 @@ public final class ServicePlanner {
             .thenComparing(OLDEST_FIRST);
 
     /** How long the Services of a pool that is gone keep their addresses. */
-    public static final Duration PATIENCE = Patience.LIMIT;
+    public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.LIMIT;
 
     private final Allocator allocator;
     private final String lbClass;
     // What the status said when a write was planned. As long as it says so, the write has not been seen, and the
     // allocator knows better.
     private final Map<ServiceKey, List<String>> unseenWrites = new HashMap<>();
-    private final Patience patience;
+    private final ReassignmentGracePeriod patience;
     private Optional<String> oldConfigMap = Optional.empty();
 
     /** @param lbClass the value of {@code --lb-class}; empty = Services without a class are ours */
     public ServicePlanner(Allocator allocator, String lbClass) {
-        this(allocator, lbClass, PATIENCE);
+        this(allocator, lbClass, GRACE_PERIOD);
     }
 
-    /** @param gracePeriod replaces {@link #PATIENCE} */
+    /** @param gracePeriod replaces {@link #GRACE_PERIOD} */
     public ServicePlanner(Allocator allocator, String lbClass, Duration gracePeriod) {
-        this.patience = new Patience(gracePeriod);
+        this.patience = new ReassignmentGracePeriod(gracePeriod);
         this.allocator = allocator;
         this.lbClass = lbClass;
     }
@@ -167,7 +167,7 @@ public final class ServicePlanner {
         if (ingress.isEmpty()
                 || service.clusterIps().isEmpty()
                 || !(ClusterFamilies.of(service) instanceof ClusterFamilies.Known families)
-                || !(AddressTexts.of(ingress) instanceof AddressTexts.Good(List<IpAddress> addresses))) {
+                || !(ParsedAddresses.of(ingress) instanceof ParsedAddresses.Good(List<IpAddress> addresses))) {
             return; // plan() takes it away or leaves it as it is, and says why
         }
         if (!families.allow(addresses) || allocator.assign(service.applicant(), addresses) instanceof Refusal) {
@@ -188,7 +188,8 @@ public final class ServicePlanner {
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)) {
             wishes.retainAll(requested);
         }
-        new KnownAddresses(allocator, service.applicant(), service.annotations().addressPool(), wishes)
+        new PreviousAddressAssigner(
+                        allocator, service.applicant(), service.annotations().addressPool(), wishes)
                 .reserve(families);
     }
 

@@ -25,11 +25,11 @@ public sealed interface ClusterFamilies {
      * @param service with at least one cluster IP
      */
     static ClusterFamilies of(ServiceView service) {
-        return switch (AddressTexts.of(service.clusterIps())) {
-            case AddressTexts.Bad bad -> new Unknown(bad.problem());
-            case AddressTexts.Good(List<IpAddress> ips)
+        return switch (ParsedAddresses.of(service.clusterIps())) {
+            case ParsedAddresses.Bad bad -> new Unknown(bad.problem());
+            case ParsedAddresses.Good(List<IpAddress> ips)
             when ips.size() == 1 -> new Known(Families.only(ips.getFirst().family()));
-            case AddressTexts.Good(List<IpAddress> ips) ->
+            case ParsedAddresses.Good(List<IpAddress> ips) ->
                 new Known(dual(service, ips.getFirst().family()));
         };
     }

@@ -51,9 +51,9 @@ public sealed interface RequestedAddresses {
             texts.add(address.get().toString());
             start = end + 1;
         }
-        return switch (AddressTexts.of(texts)) {
-            case AddressTexts.Good good -> new These(good.addresses());
-            case AddressTexts.Bad bad -> new Invalid(bad.problem() + ": at most one address of each family");
+        return switch (ParsedAddresses.of(texts)) {
+            case ParsedAddresses.Good good -> new These(good.addresses());
+            case ParsedAddresses.Bad bad -> new Invalid(bad.problem() + ": at most one address of each family");
         };
     }
 

@@ -2,10 +2,10 @@ package dev.metallbj.controller.service.state;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.home.choice.RepeatedRequests;
+import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.AddressHistory;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.plan.Plan;
-import dev.metallbj.controller.service.plan.StatusWrite;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
@@ -35,13 +35,13 @@ public final class StoredStatePlanner {
      *
      * @param state what the Service should have
      * @param notice the Event for a Service whose copy is no longer updated
-     * @param retry whether the Service must be planned again after {@link RepeatedRequests#WINDOW}
+     * @param retry whether the Service must be planned again after {@link CorrectionRateLimiter#WINDOW}
      */
     public record Decision(StoredState state, Optional<ServiceEvent> notice, boolean retry) {}
 
     private final Allocator allocator;
     private final boolean writesCopies;
-    private final RepeatedRequests corrections = new RepeatedRequests();
+    private final CorrectionRateLimiter corrections = new CorrectionRateLimiter();
     private boolean olderSpeakers;
 
     /** @param writesCopies the value of {@code --annotation-copies} */
@@ -80,7 +80,7 @@ public final class StoredStatePlanner {
         // A client that restores what the controller corrects must not cause an endless series of writes.
         boolean changesOnlyAnnotations =
                 !after.equals(before) && after.withAnnotationsOf(before).equals(before);
-        boolean isLimited = changesOnlyAnnotations && !corrections.isToBeAnswered(service.key(), "", now);
+        boolean isLimited = changesOnlyAnnotations && !corrections.tryAcquire(service.key(), "", now);
         boolean homeStopped = before.home().isPresent()
                 && home.home().isPresent()
                 && !home.leavesAnnotation()
@@ -94,14 +94,14 @@ public final class StoredStatePlanner {
 
     private Optional<String> history(ServiceView service, Plan plan) {
         StoredState state = service.state();
-        Optional<StatusWrite> move = plan.write().filter(write -> !write.leavesAddresses(service));
+        Optional<DesiredStatus> move = plan.write().filter(write -> !write.leavesAddresses(service));
         // A Service that MetalLB assigned has no history, and taking it over must not cause a write.
         boolean migrates = isHistoryOutdated(service)
                 && (state.history().isPresent() || state.historyAnnotation().isPresent());
         if (move.isEmpty() && !migrates) {
             return state.history();
         }
-        List<String> ips = move.map(StatusWrite::ingress).orElse(service.ingress());
+        List<String> ips = move.map(DesiredStatus::ingress).orElse(service.ingress());
         return Optional.of(AddressHistory.after(ips, service, allocator)).filter(history -> !history.isEmpty());
     }
 

@@ -3,7 +3,7 @@ package dev.metallbj.controller.service.write;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.lease.Term;
-import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
@@ -96,7 +96,7 @@ public final class ApiStatusWriter implements StatusWriter {
     /** Addresses that stay are not named: with them their {@code ipMode} would go, and the hostnames of others. */
     private ServiceStatusPatch patch(StatusChange change) {
         boolean moves = change.movesAddresses();
-        StatusWrite write = change.write();
+        DesiredStatus write = change.write();
         return new ServiceStatusPatch(
                 change.service().namespace(),
                 change.service().name(),

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service.write;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceEvent;
@@ -39,23 +39,23 @@ public record StatusChange(
         Optional<AssignedCondition> conditionBefore,
         StoredState stateBefore,
         StoredState state,
-        StatusWrite write,
+        DesiredStatus write,
         List<ServiceEvent> events) {
 
     /** The change that a plan for this state of a Service asks for. */
-    public static StatusChange of(Service service, StatusWrite write, List<ServiceEvent> events) {
+    public static StatusChange of(Service service, DesiredStatus write, List<ServiceEvent> events) {
         return of(ServiceViews.key(service), service, write, events);
     }
 
     /** Creates a change of the stored state that leaves the IPs and the Assigned condition as they are. */
     public static StatusChange ofState(ServiceKey key, Service service, StoredState state) {
-        StatusWrite asItIs =
-                new StatusWrite(ServiceViews.entries(service), pool(service), ServiceViews.condition(service));
+        DesiredStatus asItIs =
+                new DesiredStatus(ServiceViews.entries(service), pool(service), ServiceViews.condition(service));
         return of(key, service, asItIs, List.of()).withState(state);
     }
 
     /** As above, with the object that names this Service elsewhere: it stays in maps. */
-    public static StatusChange of(ServiceKey key, Service service, StatusWrite write, List<ServiceEvent> events) {
+    public static StatusChange of(ServiceKey key, Service service, DesiredStatus write, List<ServiceEvent> events) {
         StoredState state = StoredState.of(service);
         return new StatusChange(
                 key,

@@ -60,22 +60,22 @@ class HomeRuleTest {
 
     @Test
     void whoAsksAgainAndAgainIsAnsweredThreeTimesAMinute() {
-        RepeatedRequests requests = new RepeatedRequests();
+        CorrectionRateLimiter requests = new CorrectionRateLimiter();
         ServiceKey web = new ServiceKey("shop", "web");
-        for (int i = 0; i < RepeatedRequests.ANSWERS; i++) {
-            assertTrue(requests.isToBeAnswered(web, "a", second(i)));
+        for (int i = 0; i < CorrectionRateLimiter.ANSWERS; i++) {
+            assertTrue(requests.tryAcquire(web, "a", second(i)));
         }
-        assertFalse(requests.isToBeAnswered(web, "a", second(50)));
-        assertTrue(requests.isToBeAnswered(new ServiceKey("shop", "other"), "a", second(50)));
-        assertTrue(requests.isToBeAnswered(web, "b", second(50)), "another text");
-        assertTrue(requests.isToBeAnswered(web, "b", second(111)));
-        for (int i = 0; i < RepeatedRequests.REMEMBERED; i++) {
-            assertTrue(requests.isToBeAnswered(new ServiceKey("many", "s" + i), "", second(112)));
+        assertFalse(requests.tryAcquire(web, "a", second(50)));
+        assertTrue(requests.tryAcquire(new ServiceKey("shop", "other"), "a", second(50)));
+        assertTrue(requests.tryAcquire(web, "b", second(50)), "another text");
+        assertTrue(requests.tryAcquire(web, "b", second(111)));
+        for (int i = 0; i < CorrectionRateLimiter.REMEMBERED; i++) {
+            assertTrue(requests.tryAcquire(new ServiceKey("many", "s" + i), "", second(112)));
         }
-        for (int i = 0; i <= RepeatedRequests.ANSWERS; i++) {
-            requests.isToBeAnswered(new ServiceKey("many", "s5"), "", second(113));
+        for (int i = 0; i <= CorrectionRateLimiter.ANSWERS; i++) {
+            requests.tryAcquire(new ServiceKey("many", "s5"), "", second(113));
         }
-        assertFalse(requests.isToBeAnswered(new ServiceKey("many", "s5"), "", second(113)));
+        assertFalse(requests.tryAcquire(new ServiceKey("many", "s5"), "", second(113)));
     }
 
     private static Verdict verdict(

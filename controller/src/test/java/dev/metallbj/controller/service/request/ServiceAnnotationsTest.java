@@ -2,7 +2,7 @@ package dev.metallbj.controller.service.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.metallbj.controller.service.plan.PlanTexts;
+import dev.metallbj.controller.service.plan.PlanMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class ServiceAnnotationsTest {
         assertEquals(
                 "Service uses deprecated annotation metallb.universe.tf/address-pool, "
                         + "which is ignored because of metallb.io/address-pool",
-                PlanTexts.deprecated(OLD_POOL, empty));
+                PlanMessages.deprecated(OLD_POOL, empty));
     }
 
     @Test
@@ -111,8 +111,8 @@ class ServiceAnnotationsTest {
         ServiceAnnotations annotations =
                 ServiceAnnotations.of(Map.of(OLD_POOL, "green", "metallb.io/address-pool", "blue"));
         String more = " Ignored, because the annotation with the prefix metallb.io/ takes precedence: " + OLD_POOL;
-        assertEquals("Free one." + more, PlanTexts.withOverruled("Free one.", annotations));
-        assertEquals("Assigned." + more, PlanTexts.withOverruled("Assigned", annotations));
-        assertEquals("Free one.", PlanTexts.withOverruled("Free one.", ServiceAnnotations.NONE));
+        assertEquals("Free one." + more, PlanMessages.withOverruled("Free one.", annotations));
+        assertEquals("Assigned." + more, PlanMessages.withOverruled("Assigned", annotations));
+        assertEquals("Free one.", PlanMessages.withOverruled("Free one.", ServiceAnnotations.NONE));
     }
 }

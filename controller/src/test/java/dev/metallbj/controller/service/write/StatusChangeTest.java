@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceEvent;
@@ -19,7 +19,8 @@ class StatusChangeTest {
 
     private static final ServiceEvent ASSIGNED = ServiceEvent.normal("IPAllocated", "Assigned IP [\"192.0.2.1\"]");
     private static final ServiceEvent CLEARED = ServiceEvent.normal("ClearAssignment", "unassigned");
-    private static final StatusWrite GIVE = new StatusWrite(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
+    private static final DesiredStatus GIVE =
+            new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
 
     @Test
     void eventsOfAFailedAttemptAtTheSameWriteAreKept() {
@@ -35,7 +36,7 @@ class StatusChangeTest {
     @Test
     void eventsOfAnotherDecisionAreDropped() {
         StatusChange first = StatusChange.of(service("web", "u1", 1), GIVE, List.of(ASSIGNED));
-        StatusWrite clear = new StatusWrite(List.of(), Optional.empty(), Optional.empty());
+        DesiredStatus clear = new DesiredStatus(List.of(), Optional.empty(), Optional.empty());
 
         assertEquals(
                 List.of(CLEARED),
@@ -64,7 +65,7 @@ class StatusChangeTest {
     @Test
     void theConditionIsPartOfWhatIsWanted() {
         AssignedCondition full = AssignedCondition.pending(PendingReason.EXHAUSTED, "no available IPs");
-        StatusWrite complain = new StatusWrite(List.of(), Optional.empty(), Optional.of(full));
+        DesiredStatus complain = new DesiredStatus(List.of(), Optional.empty(), Optional.of(full));
         StatusChange change = StatusChange.of(service("web", "u1", 1), complain, List.of());
 
         assertFalse(change.movesAddresses(), "the addresses are not named in the patch");
@@ -75,7 +76,7 @@ class StatusChangeTest {
         AssignedCondition reworded = AssignedCondition.pending(PendingReason.EXHAUSTED, "none left");
         StatusChange again = StatusChange.of(
                 saying(full, service("web", "u1", 2)),
-                new StatusWrite(List.of(), Optional.empty(), Optional.of(reworded)),
+                new DesiredStatus(List.of(), Optional.empty(), Optional.of(reworded)),
                 List.of());
         assertFalse(again.turnsCondition(), "its time stays");
         assertFalse(again.isDoneIn(saying(full, service("web", "u1", 2))));
@@ -83,7 +84,7 @@ class StatusChangeTest {
         AssignedCondition assigned = AssignedCondition.complete("Assigned IP [\"192.0.2.1\"]");
         StatusChange give = StatusChange.of(
                 saying(full, service("web", "u1", 2)),
-                new StatusWrite(List.of("192.0.2.1"), Optional.of("p"), Optional.of(assigned)),
+                new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.of(assigned)),
                 List.of());
         assertTrue(give.movesAddresses());
         assertTrue(give.turnsCondition());

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Service is told, so that it is told once, and once more a little later, for whoever applies both together; never while nothing changes. On the
  * reconciler's thread.
  */
-public final class MissingPools {
+public final class LegacyConfigLookup {
 
     /** From one look to the next, however many Services change: twice as long each time, until there is news. */
     private static final Duration SHORTEST = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ public final class MissingPools {
      * @param found the configuration that is not read any more, if there was one at the last look
      * @param looking looks, and runs what it is given when it has an answer
      */
-    public MissingPools(Supplier<Optional<String>> found, Consumer<Runnable> looking, ReconcilerThread thread) {
+    public LegacyConfigLookup(Supplier<Optional<String>> found, Consumer<Runnable> looking, ReconcilerThread thread) {
         this.found = found;
         this.looking = looking;
         this.thread = thread;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * the message of each Service that waits, and that must not become thousands of writes. {@value #AT_ONCE} at once, then one in each
  * {@link #REFILL}; the oldest first. Pure; on the reconciler's thread.
  */
-public final class StaleConditions {
+public final class ConditionRefreshQueue {
     /** Writes after a quiet time. */
     static final int AT_ONCE = 100;
 

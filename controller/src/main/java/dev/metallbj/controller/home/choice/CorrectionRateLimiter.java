@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * <p>Time is an argument: monotonic nanoseconds.
  */
-public final class RepeatedRequests {
+public final class CorrectionRateLimiter {
     /** Answers to one text of one Service within {@link #WINDOW}. */
     static final int ANSWERS = 3;
 
@@ -26,7 +26,7 @@ public final class RepeatedRequests {
     private final LinkedHashMap<ServiceKey, Answered> answered = new LinkedHashMap<>();
 
     /** Whether to answer once more; counts as answered if so. */
-    public boolean isToBeAnswered(ServiceKey service, String text, long now) {
+    public boolean tryAcquire(ServiceKey service, String text, long now) {
         Answered before = answered.get(service);
         if (before == null || !before.text.equals(text) || now - before.since > WINDOW.toNanos()) {
             answered.remove(service);

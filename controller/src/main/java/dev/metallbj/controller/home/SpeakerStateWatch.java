@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** What speakers say in their ConfigurationStates about Services that they announce and that are at home elsewhere, or nowhere (behaviour 1.4). */
-final class AwayReports implements AutoCloseable {
+final class SpeakerStateWatch implements AutoCloseable {
     private static final String SPEAKERS = "metallb.io/component-type=speaker";
 
     private final Selection<ConfigurationState> states;
@@ -36,11 +36,11 @@ final class AwayReports implements AutoCloseable {
      * @param namespace the operator's
      * @param listener is told of each object that names others now; on the client's thread, must not block
      */
-    AwayReports(KubernetesClient client, String namespace, Consumer<String> listener) {
+    SpeakerStateWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
         states = Selection.in(namespace, ConfigurationState.class).with(SPEAKERS);
         watch = new Informers(client);
-        cache = watch.add(states, AwayReports::trim, this::stateChanged);
+        cache = watch.add(states, SpeakerStateWatch::trim, this::stateChanged);
     }
 
     /** Begins to watch; returns at once. */

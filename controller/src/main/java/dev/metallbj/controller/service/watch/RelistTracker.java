@@ -9,9 +9,9 @@ import org.slf4j.LoggerFactory;
  * Whether something that the watch has missed is still to be told. After a gap all Services are listed anew, in the order of their names: one that
  * took over an address comes before the news that the one that had it is gone, and who decides between the two refuses what is free.
  */
-public final class WatchGap implements Listings.Listener {
+public final class RelistTracker implements Listings.Listener {
 
-    private static final Logger LOG = LoggerFactory.getLogger(WatchGap.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RelistTracker.class);
 
     private final ReconcilerThread thread;
     private final Runnable begins;
@@ -26,7 +26,7 @@ public final class WatchGap implements Listings.Listener {
      * @param begins is called on the reconciler's thread before what comes of the gap
      * @param ends is called there after all of that
      */
-    public WatchGap(ReconcilerThread thread, Runnable begins, Runnable ends) {
+    public RelistTracker(ReconcilerThread thread, Runnable begins, Runnable ends) {
         this.thread = thread;
         this.begins = begins;
         this.ends = ends;

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * after the other, are wrong for a moment only; whoever moved at once would stay away for good. Pure: time is an argument, monotonic nanoseconds. On the
  * reconciler's thread.
  */
-final class Patience {
+final class ReassignmentGracePeriod {
     /** Longer than an installation takes to put its pools back, and short enough to be waited for. */
     static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -21,7 +21,7 @@ final class Patience {
     private final Map<ServiceKey, Long> apart = new HashMap<>();
     private final Duration limit;
 
-    Patience(Duration limit) {
+    ReassignmentGracePeriod(Duration limit) {
         this.limit = limit;
     }
 

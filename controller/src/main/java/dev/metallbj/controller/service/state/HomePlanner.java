@@ -8,12 +8,12 @@ import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.Candidates;
+import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.home.choice.HomeRule;
 import dev.metallbj.controller.home.choice.HomeRule.Facts;
 import dev.metallbj.controller.home.choice.HomeRule.Request;
 import dev.metallbj.controller.home.choice.HomeRule.Verdict;
 import dev.metallbj.controller.home.choice.HomeTable;
-import dev.metallbj.controller.home.choice.RepeatedRequests;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * Decides in one term which node the addresses of each Service are at home on (behaviour 3.6), from its annotation, from what others who share an address
  * have, and from what speakers say. On the reconciler's thread.
  */
-public final class ServiceHomes {
+public final class HomePlanner {
 
     /**
      * What the cluster says.
@@ -38,22 +38,22 @@ public final class ServiceHomes {
      * @param announcers who can announce; empty = nobody can tell
      * @param revision of the store, the highest that is known
      */
-    public record Surroundings(Supplier<Optional<Announcers>> announcers, LongSupplier revision) {}
+    public record ClusterInputs(Supplier<Optional<Announcers>> announcers, LongSupplier revision) {}
 
     private final Allocator allocator;
-    private final Surroundings surroundings;
+    private final ClusterInputs inputs;
     private final HomeTable table = new HomeTable();
-    private final RepeatedRequests requests = new RepeatedRequests();
+    private final CorrectionRateLimiter requests = new CorrectionRateLimiter();
     private final Map<ServiceKey, String> announcedBy = new HashMap<>();
     private List<Pool> pools = List.of();
     private Optional<Announcers> announcers = Optional.empty();
     private Optional<Candidates> candidates = Optional.empty();
-    private boolean speakersHeard;
+    private boolean speakerReportsRead;
 
     /** Without knowing any home. */
-    public ServiceHomes(Allocator allocator, Surroundings surroundings) {
+    public HomePlanner(Allocator allocator, ClusterInputs inputs) {
         this.allocator = allocator;
-        this.surroundings = surroundings;
+        this.inputs = inputs;
     }
 
     /** Other pools are in force, and these assignments have ended by that. */
@@ -83,8 +83,8 @@ public final class ServiceHomes {
      *
      * @return those who have asked so far
      */
-    public List<ServiceKey> askedForAnother(Collection<ServiceView> services) {
-        speakersHeard = true;
+    public List<ServiceKey> rebalanceRequests(Collection<ServiceView> services) {
+        speakerReportsRead = true;
         return services.stream()
                 .filter(service -> service.state()
                         .homeAnnotation()
@@ -155,7 +155,7 @@ public final class ServiceHomes {
                     || input.annotation() == HomeInput.Annotation.NEWER;
             return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, List.of());
         }
-        long revision = Math.max(service.revision(), surroundings.revision().getAsLong());
+        long revision = Math.max(service.revision(), inputs.revision().getAsLong());
         return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input, ignoresEdit);
     }
 
@@ -186,13 +186,13 @@ public final class ServiceHomes {
     private boolean isToWait(Facts facts) {
         return facts.request() == Request.ANY_NODE
                 && !facts.isNew()
-                && !speakersHeard
+                && !speakerReportsRead
                 && facts.known().isEmpty();
     }
 
     private boolean isRepeated(ServiceView service, Facts facts, long now) {
         return !facts.isNew()
-                && !requests.isToBeAnswered(
+                && !requests.tryAcquire(
                         service.key(), service.state().homeAnnotation().orElse(""), now);
     }
 
@@ -227,15 +227,14 @@ public final class ServiceHomes {
     }
 
     private boolean mayExist(String node) {
-        return surroundings
-                .announcers()
+        return inputs.announcers()
                 .get()
                 .map(known -> known.nodes().containsKey(node))
                 .orElse(true);
     }
 
     private Optional<Candidates> candidates() {
-        Optional<Announcers> now = surroundings.announcers().get();
+        Optional<Announcers> now = inputs.announcers().get();
         if (candidates.isEmpty() || !now.equals(announcers)) {
             announcers = now;
             candidates = now.map(all -> new Candidates(pools, all));

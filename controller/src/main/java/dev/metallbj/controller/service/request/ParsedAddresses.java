@@ -10,19 +10,19 @@ import java.util.Optional;
  *
  * <p>The words of a problem are those of MetalLB, which people search for.
  */
-public sealed interface AddressTexts {
+public sealed interface ParsedAddresses {
     /** One address or two of different families, in the order of the texts. */
-    record Good(List<IpAddress> addresses) implements AddressTexts {}
+    record Good(List<IpAddress> addresses) implements ParsedAddresses {}
 
     /** What is wrong with the texts. */
-    record Bad(String problem) implements AddressTexts {}
+    record Bad(String problem) implements ParsedAddresses {}
 
     /**
      * Reads them.
      *
      * @param texts at least one
      */
-    static AddressTexts of(List<String> texts) {
+    static ParsedAddresses of(List<String> texts) {
         List<IpAddress> addresses = new ArrayList<>(texts.size());
         for (String text : texts) {
             Optional<IpAddress> address = IpAddress.tryParse(text);

@@ -18,7 +18,7 @@ import java.util.Optional;
  * What a {@link PlanningPass} ends in: the status to be written, if it says anything else than the present one, and what is said about it. For one pass, on
  * its thread.
  */
-final class PlanOutcome {
+final class PlanBuilder {
     private final Allocator allocator;
     private final ServiceView service;
     private final ServiceKey key;
@@ -26,14 +26,14 @@ final class PlanOutcome {
     private final List<ServiceEvent> events = new ArrayList<>();
 
     /** @param allocator as it is before the pass */
-    PlanOutcome(Allocator allocator, ServiceView service) {
+    PlanBuilder(Allocator allocator, ServiceView service) {
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
         this.before = allocator.assignment(key);
     }
 
-    void say(ServiceEvent event) {
+    void addEvent(ServiceEvent event) {
         events.add(event);
     }
 
@@ -48,7 +48,7 @@ final class PlanOutcome {
     }
 
     String told(String text) {
-        return PlanTexts.withOverruled(text, service.annotations());
+        return PlanMessages.withOverruled(text, service.annotations());
     }
 
     /** Leaves addresses and annotation as they are, whatever they are. */
@@ -60,7 +60,7 @@ final class PlanOutcome {
         return plan(
                 condition.isSaidIn(service)
                         ? Optional.empty()
-                        : Optional.of(new StatusWrite(
+                        : Optional.of(new DesiredStatus(
                                 service.ingress(), service.annotations().allocatedFrom(), Optional.of(condition))),
                 Optional.of(waiting));
     }
@@ -72,7 +72,7 @@ final class PlanOutcome {
         return plan(
                 said
                         ? Optional.empty()
-                        : Optional.of(new StatusWrite(List.of(), Optional.empty(), Optional.of(condition))),
+                        : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.of(condition))),
                 Optional.of(waiting));
     }
 
@@ -81,7 +81,9 @@ final class PlanOutcome {
         allocator.unassign(key);
         boolean clean = hasNoAddress() && service.condition().isEmpty();
         return plan(
-                clean ? Optional.empty() : Optional.of(new StatusWrite(List.of(), Optional.empty(), Optional.empty())),
+                clean
+                        ? Optional.empty()
+                        : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.empty())),
                 Optional.empty());
     }
 
@@ -92,12 +94,13 @@ final class PlanOutcome {
     }
 
     Plan settled(Assignment assignment) {
-        return settled(assignment, Optional.empty(), AssignedCondition.complete(told(PlanTexts.assigned(assignment))));
+        return settled(
+                assignment, Optional.empty(), AssignedCondition.complete(told(PlanMessages.assigned(assignment))));
     }
 
     Plan settled(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
         Optional<String> pool = Optional.of(assignment.pool());
-        boolean written = statusSays(assignment.addresses());
+        boolean written = statusLists(assignment.addresses());
         if (written && service.annotations().allocatedFrom().equals(pool) && suffices(condition)) {
             return plan(Optional.empty(), waiting);
         }
@@ -106,7 +109,7 @@ final class PlanOutcome {
             ingress.add(address.toString());
         }
         return plan(
-                Optional.of(new StatusWrite(
+                Optional.of(new DesiredStatus(
                         written ? service.ingress() : List.copyOf(ingress), pool, Optional.of(condition))),
                 waiting);
     }
@@ -118,7 +121,7 @@ final class PlanOutcome {
     }
 
     // By meaning: another spelling of the same IPv6 address is no reason to write.
-    private boolean statusSays(List<IpAddress> addresses) {
+    private boolean statusLists(List<IpAddress> addresses) {
         List<String> ingress = service.ingress();
         if (ingress.size() != addresses.size() || service.foreignIngress()) {
             return false;
@@ -137,15 +140,15 @@ final class PlanOutcome {
             if (!service.ingress().contains(address.toString())) {
                 allocator
                         .nodeOf(address)
-                        .ifPresent(node -> events.add(warning("NodeAddress", PlanTexts.nodeAddress(address, node))));
+                        .ifPresent(node -> events.add(warning("NodeAddress", PlanMessages.nodeAddress(address, node))));
             }
         }
     }
 
-    Plan plan(Optional<StatusWrite> write, Optional<Waiting> waiting) {
+    Plan plan(Optional<DesiredStatus> write, Optional<Waiting> waiting) {
         if (write.isPresent() && !write.get().leavesAddresses(service)) {
             for (String annotation : service.annotations().deprecated()) {
-                events.add(warning("deprecatedAnnotation", PlanTexts.deprecated(annotation, service.annotations())));
+                events.add(warning("deprecatedAnnotation", PlanMessages.deprecated(annotation, service.annotations())));
             }
             allocator.assignment(key).ifPresent(this::warnOfNodes);
         }

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class KnownServicesTest {
+class LatestServiceCacheTest {
 
     private static final ServiceKey WEB = new ServiceKey("shop", "web");
 
     private final Map<ServiceKey, Service> watched = new HashMap<>();
-    private final KnownServices known = new KnownServices(new KnownServices.Cache() {
+    private final LatestServiceCache known = new LatestServiceCache(new LatestServiceCache.Cache() {
         @Override
         public Optional<Service> get(ServiceKey key) {
             return Optional.ofNullable(watched.get(key));

@@ -5,14 +5,14 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
-import dev.metallbj.controller.service.request.AddressTexts;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import java.util.List;
 import java.util.Optional;
 
 /** What conditions and events say about a plan. Short and plain; texts of users are cut when they are long. */
-public final class PlanTexts {
-    private PlanTexts() {}
+public final class PlanMessages {
+    private PlanMessages() {}
 
     /** @param oldConfigMap a configuration that is not read any more */
     static String noPools(Optional<String> oldConfigMap) {
@@ -28,7 +28,7 @@ public final class PlanTexts {
     }
 
     static String assigned(Assignment assignment) {
-        return "Assigned IP " + AddressTexts.quoted(assignment.addresses()) + " from the pool \"" + assignment.pool()
+        return "Assigned IP " + ParsedAddresses.quoted(assignment.addresses()) + " from the pool \"" + assignment.pool()
                 + "\"";
     }
 
@@ -61,14 +61,14 @@ public final class PlanTexts {
 
     /** @param lost what the Service had so far; may be none */
     static String inPlaceOf(List<IpAddress> lost) {
-        return lost.isEmpty() ? "" : ": replaces " + AddressTexts.quoted(lost);
+        return lost.isEmpty() ? "" : ": replaces " + ParsedAddresses.quoted(lost);
     }
 
     /** @param lost what the Service had so far; may be none */
     static String withLost(String problem, List<IpAddress> lost) {
         return lost.isEmpty()
                 ? problem
-                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + AddressTexts.quoted(lost);
+                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + ParsedAddresses.quoted(lost);
     }
 
     /** Which addresses a Service needs. */

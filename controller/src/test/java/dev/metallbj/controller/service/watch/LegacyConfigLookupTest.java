@@ -9,14 +9,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How seldom it is looked for a configuration that nobody reads, and that nobody is told before. */
-class MissingPoolsTest {
+class LegacyConfigLookupTest {
     private final List<Runnable> looks = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
 
     @Test
     void allWhoAreToBeToldWaitForOneLook() {
         try (ReconcilerThread thread = new ReconcilerThread()) {
-            MissingPools missing = new MissingPools(Optional::empty, looks::add, thread);
+            LegacyConfigLookup missing = new LegacyConfigLookup(Optional::empty, looks::add, thread);
             missing.whenKnown(() -> told.add("first"));
             missing.whenKnown(() -> told.add("second"));
             missing.lookLater(() -> told.add("later"));

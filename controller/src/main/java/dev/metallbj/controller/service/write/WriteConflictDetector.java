@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * <p>Time is an argument: monotonic nanoseconds. On the reconciler's thread.
  */
-public final class Contests {
+public final class WriteConflictDetector {
     /** The same address is put back as often: nobody does that by hand. */
     public static final int SIGNS = 5;
 

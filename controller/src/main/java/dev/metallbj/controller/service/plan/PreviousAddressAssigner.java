@@ -14,7 +14,7 @@ import java.util.Optional;
  * Gives a Service what it is known to have had, each address by itself (behaviour 4.2): a wish, for which the allocator's rules hold as for any
  * other. Changes the allocator, also where it finds nothing in the end.
  */
-final class KnownAddresses {
+final class PreviousAddressAssigner {
     private final Allocator allocator;
     private final Applicant applicant;
     private final String pool;
@@ -26,7 +26,7 @@ final class KnownAddresses {
      * @param pool that the Service asks for; empty = any
      * @param known in the order in which they are tried
      */
-    KnownAddresses(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> known) {
+    PreviousAddressAssigner(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> known) {
         this.allocator = allocator;
         this.applicant = applicant;
         this.pool = pool;

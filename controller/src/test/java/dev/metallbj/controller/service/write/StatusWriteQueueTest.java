@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.plan.StatusWrite;
+import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.write.StatusWriter.Outcome;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -29,9 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The order of writes, and what becomes of those that fail. The API server's failures are played; the real one is in the lab's tests. */
-class StatusWritesTest {
+class StatusWriteQueueTest {
 
-    private static final StatusWrite GIVE = new StatusWrite(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
+    private static final DesiredStatus GIVE =
+            new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
 
     /** A request that waits for its answer. */
     private record Request(StatusChange change, BlockingQueue<Outcome> answer) {}
@@ -40,11 +41,11 @@ class StatusWritesTest {
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
     private final ExecutorService pool = Executors.newCachedThreadPool();
-    private final StatusWrites writes = new StatusWrites(thread, pool, this::ask, new Owner(), () -> 0.5);
+    private final StatusWriteQueue writes = new StatusWriteQueue(thread, pool, this::ask, new Owner(), () -> 0.5);
 
     private final List<String> rejections = new CopyOnWriteArrayList<>();
 
-    private final class Owner implements StatusWrites.Owner {
+    private final class Owner implements StatusWriteQueue.Owner {
         @Override
         public void written(StatusChange change, Outcome.Written answer) {
             told.add("written " + change.service());
@@ -61,7 +62,7 @@ class StatusWritesTest {
         }
 
         @Override
-        public void decideAgain(ServiceKey service) {
+        public void reconcileAgain(ServiceKey service) {
             told.add("again " + service);
         }
     }
@@ -74,10 +75,10 @@ class StatusWritesTest {
 
     @Test
     void aFewAreUnderWayAtATime() throws Exception {
-        for (int i = 0; i < StatusWrites.IN_FLIGHT + 2; i++) {
+        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 2; i++) {
             submit("s" + i);
         }
-        for (int i = 0; i < StatusWrites.IN_FLIGHT; i++) {
+        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT; i++) {
             requireNonNull(requests.poll(5, TimeUnit.SECONDS), "request " + i);
         }
         assertNull(requests.poll(100, TimeUnit.MILLISECONDS), "one more than allowed");
@@ -85,17 +86,17 @@ class StatusWritesTest {
 
     @Test
     void theNextGoesWhenOneHasEnded() throws Exception {
-        for (int i = 0; i < StatusWrites.IN_FLIGHT + 1; i++) {
+        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 1; i++) {
             submit("s" + i);
         }
         // Each runs on a thread of its own, so those under way may come in any order.
         List<Request> underWay = new ArrayList<>();
-        for (int i = 0; i < StatusWrites.IN_FLIGHT; i++) {
+        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT; i++) {
             underWay.add(next());
         }
         Request first = underWay.getFirst();
         first.answer().add(done(first));
-        assertEquals("s" + StatusWrites.IN_FLIGHT, next().change().service().name());
+        assertEquals("s" + StatusWriteQueue.IN_FLIGHT, next().change().service().name());
     }
 
     @Test

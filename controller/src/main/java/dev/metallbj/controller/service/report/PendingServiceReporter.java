@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Shows which Services have less than they ask for: as a metric at once, and in the log now and then. On the reconciler's thread. */
-public final class PendingServices {
+public final class PendingServiceReporter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PendingServices.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PendingServiceReporter.class);
 
     /** Services in one line. */
     private static final int NAMED = 10;
@@ -25,7 +25,7 @@ public final class PendingServices {
     private final GaugeFamily pending;
 
     /** Declares the family; while nothing waits it has no series. */
-    public PendingServices(Metrics metrics) {
+    public PendingServiceReporter(Metrics metrics) {
         pending = metrics.gauge(
                 "metallb_controller_services_pending",
                 "Number of services that have fewer IPs than they request, per reason",

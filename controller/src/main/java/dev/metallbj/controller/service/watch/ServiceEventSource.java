@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Service must not be held back by its load balancer's address; its mode without finalizers can lose the creation that follows a deletion
  * at once (5.2.3 drops the resource's state together with an event that came meanwhile).
  */
-public final class WatchedServices extends AbstractEventSource<Service, Service>
-        implements ResourceEventAware<Service>, KnownServices.Cache {
+public final class ServiceEventSource extends AbstractEventSource<Service, Service>
+        implements ResourceEventAware<Service>, LatestServiceCache.Cache {
 
     private final Consumer<Service> deleted;
     private final Consumer<ServiceKey> changed;
@@ -36,7 +36,7 @@ public final class WatchedServices extends AbstractEventSource<Service, Service>
      * @param deleted a Service is gone; its last state
      * @param changed a Service has changed, and JOSDK keeps that to itself
      */
-    public WatchedServices(Consumer<Service> deleted, Consumer<ServiceKey> changed) {
+    public ServiceEventSource(Consumer<Service> deleted, Consumer<ServiceKey> changed) {
         super(Service.class, "deletedServices");
         this.deleted = deleted;
         this.changed = changed;

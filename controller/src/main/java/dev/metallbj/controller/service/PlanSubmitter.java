@@ -2,11 +2,11 @@ package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.Plan;
-import dev.metallbj.controller.service.report.AssignmentReport;
+import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.controller.service.write.StatusChange;
-import dev.metallbj.controller.service.write.StatusWrites;
+import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,12 +16,12 @@ import java.util.Optional;
  * Turns plans into changes on their way to the API server, each with all the events that belong to it: also those of an attempt that did not get through, and
  * of what was decided while another write was under way. On the reconciler's thread.
  */
-final class PlannedWrites {
-    private final StatusWrites writes;
-    private final AssignmentReport report;
+final class PlanSubmitter {
+    private final StatusWriteQueue writes;
+    private final AssignmentReporter report;
     private final Map<ServiceKey, StatusChange> reserved = new HashMap<>();
 
-    PlannedWrites(StatusWrites writes, AssignmentReport report) {
+    PlanSubmitter(StatusWriteQueue writes, AssignmentReporter report) {
         this.writes = writes;
         this.report = report;
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Without the second, a Service that was just written would look unwritten for some milliseconds and be decided on again. On the reconciler's
  * thread; the cache below may be changed by others meanwhile.
  */
-public final class KnownServices {
+public final class LatestServiceCache {
 
     /** The cache of the watch. */
     public interface Cache {
@@ -29,7 +29,7 @@ public final class KnownServices {
     private final Cache cache;
     private final Map<ServiceKey, Service> ahead = new HashMap<>();
 
-    public KnownServices(Cache cache) {
+    public LatestServiceCache(Cache cache) {
         this.cache = cache;
     }
 

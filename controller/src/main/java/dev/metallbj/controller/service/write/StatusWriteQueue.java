@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * be decided again, later each time; meanwhile the allocator keeps the addresses reserved. Owned by the reconciler's thread; only the requests
  * themselves run on other threads.
  */
-public final class StatusWrites {
+public final class StatusWriteQueue {
 
     /** Requests at the same time. More does not make a server faster, and each needs a thread while it lasts. */
     public static final int IN_FLIGHT = 8;
@@ -37,7 +37,7 @@ public final class StatusWrites {
     /** At the longest backoff this is at most 30 minutes, so a new Event is emitted before the last one expires. */
     private static final int REJECTIONS_PER_EVENT = 60;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StatusWrites.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StatusWriteQueue.class);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
@@ -56,7 +56,7 @@ public final class StatusWrites {
         void outdated(Service latest);
 
         /** The Service is to be decided on again: something came up while a write was under way, or a failed one may be tried again. */
-        void decideAgain(ServiceKey service);
+        void reconcileAgain(ServiceKey service);
     }
 
     private final ReconcilerThread thread;
@@ -85,7 +85,7 @@ public final class StatusWrites {
      * @param requests runs the blocking requests, at least {@link #IN_FLIGHT} at a time
      * @param random from 0 (inclusive) to 1 (exclusive)
      */
-    public StatusWrites(
+    public StatusWriteQueue(
             ReconcilerThread thread, Executor requests, StatusWriter writer, Owner owner, DoubleSupplier random) {
         this.thread = thread;
         this.requests = requests;
@@ -94,7 +94,7 @@ public final class StatusWrites {
         this.random = random;
     }
 
-    /** True when a request for this Service is under way: then {@link Owner#decideAgain} follows when it has ended. */
+    /** True when a request for this Service is under way: then {@link Owner#reconcileAgain} follows when it has ended. */
     public boolean postponed(ServiceKey service) {
         if (!inFlight.containsKey(service)) {
             return false;
@@ -177,7 +177,7 @@ public final class StatusWrites {
             actOn(change, outcome);
         }
         if (again.remove(service)) {
-            owner.decideAgain(service);
+            owner.reconcileAgain(service);
         }
         send();
     }
@@ -235,7 +235,7 @@ public final class StatusWrites {
     private void retryAfter(Duration delay, ServiceKey service) {
         thread.after(delay, () -> {
             if (failures.containsKey(service) && failed.containsKey(service)) {
-                owner.decideAgain(service);
+                owner.reconcileAgain(service);
             }
         });
     }

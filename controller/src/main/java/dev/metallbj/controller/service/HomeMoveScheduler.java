@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One instance per leadership term, used on the reconciler thread.
  */
-final class HomeCorrections {
-    private static final Logger LOG = LoggerFactory.getLogger(HomeCorrections.class);
+final class HomeMoveScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(HomeMoveScheduler.class);
 
     /** With {@link #BATCH_INTERVAL}, 50 writes per second. */
     private static final int BATCH_SIZE = 10;
@@ -56,20 +56,20 @@ final class HomeCorrections {
      *
      * @param requests runs the blocking API requests
      */
-    HomeCorrections(
+    HomeMoveScheduler(
             ReconcilerThread thread, Executor requests, SpeakerWatch speakers, AssignmentLoop loop, Duration delay) {
         this.thread = thread;
         this.requests = requests;
         this.speakers = speakers;
         this.loop = loop;
-        thread.execute(() -> speakers.nodesWithGuests().forEach(this::reportChanged));
+        thread.execute(() -> speakers.reportingNodes().forEach(this::reportChanged));
         thread.after(delay, this::startWriting);
     }
 
     private void startWriting() {
         if (!ended) {
             delayElapsed = true;
-            loop.askedForAnotherHome().forEach(service -> due.putIfAbsent(service, Optional.empty()));
+            loop.rebalanceRequests().forEach(service -> due.putIfAbsent(service, Optional.empty()));
             write();
         }
     }

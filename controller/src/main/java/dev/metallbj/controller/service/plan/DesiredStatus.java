@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param pool the new value of {@value ServiceAnnotations#ALLOCATED_FROM}; empty = remove the annotation
  * @param condition what the condition is to say; empty = remove it
  */
-public record StatusWrite(List<String> ingress, Optional<String> pool, Optional<AssignedCondition> condition) {
+public record DesiredStatus(List<String> ingress, Optional<String> pool, Optional<AssignedCondition> condition) {
     /** Whether it changes the condition only. */
     public boolean leavesAddresses(ServiceView service) {
         return ingress.equals(service.ingress())

@@ -6,8 +6,8 @@ import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
-import dev.metallbj.controller.service.write.Contests;
 import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.WriteConflictDetector;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
 import dev.metallbj.runtime.kubernetes.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * Says what happened to Services: Events for their owners, log lines for the operator (behaviour 4.10 and 10). Each transition is told once, when it
  * is written: what the condition in the status says has been told, by whichever controller wrote it. On the reconciler's thread.
  */
-public final class AssignmentReport {
+public final class AssignmentReporter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AssignmentReport.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AssignmentReporter.class);
 
     /** Takes Events; returns at once. */
     public interface Events {
@@ -45,7 +45,7 @@ public final class AssignmentReport {
     private final Map<ServiceKey, String> rejectedWrites = new ConcurrentHashMap<>();
     private OptionalLong lastContest = OptionalLong.empty();
 
-    public AssignmentReport(Events recorder) {
+    public AssignmentReporter(Events recorder) {
         this.recorder = recorder;
     }
 
@@ -74,7 +74,7 @@ public final class AssignmentReport {
         }
         told.remove(change.service());
         for (ServiceEvent event : change.events()) {
-            tell(change.service(), change.uid(), change.resourceVersion(), event);
+            emit(change.service(), change.uid(), change.resourceVersion(), event);
         }
     }
 
@@ -94,7 +94,7 @@ public final class AssignmentReport {
     /** Reports a write that the API server rejected. */
     public void rejected(StatusChange change, String cause) {
         rejectedWrites.put(change.service(), cause);
-        tell(
+        emit(
                 change.service(),
                 change.uid(),
                 change.resourceVersion(),
@@ -107,7 +107,7 @@ public final class AssignmentReport {
 
     /** Reports a write that the API server accepted only without the optional annotations. */
     public void annotationsRejected(StatusChange change, String cause) {
-        tell(
+        emit(
                 change.service(),
                 change.uid(),
                 change.resourceVersion(),
@@ -129,9 +129,9 @@ public final class AssignmentReport {
                                 .map(pool -> " of pool \"" + pool + "\"")
                                 .orElse("");
         String message = "another controller assigned different IPs to this Service "
-                + Contests.SIGNS
+                + WriteConflictDetector.SIGNS
                 + " times within "
-                + Contests.WINDOW.toSeconds()
+                + WriteConflictDetector.WINDOW.toSeconds()
                 + " s: "
                 + other
                 + " instead of "
@@ -140,7 +140,7 @@ public final class AssignmentReport {
                 + ". Two installations manage the same loadBalancerClass: give one of them a different"
                 + " class (--lb-class, or the chart value loadBalancerClass), or remove one. To find them,"
                 + " run kubectl get deployments -A. Until then, this controller retries every "
-                + Contests.PAUSE.toSeconds()
+                + WriteConflictDetector.PAUSE.toSeconds()
                 + " s";
         recorder.record(
                 ObjectRef.service(
@@ -149,7 +149,7 @@ public final class AssignmentReport {
                 "AnotherController",
                 message);
         long now = System.nanoTime();
-        if (lastContest.isEmpty() || now - lastContest.getAsLong() > Contests.WINDOW.toNanos()) {
+        if (lastContest.isEmpty() || now - lastContest.getAsLong() > WriteConflictDetector.WINDOW.toNanos()) {
             lastContest = OptionalLong.of(now);
             LOG.atWarn()
                     .addKeyValue("event", "anotherController")
@@ -165,7 +165,7 @@ public final class AssignmentReport {
         List<ServiceEvent> before = told.getOrDefault(key, List.of());
         for (ServiceEvent event : fresh) {
             if (!before.contains(event)) {
-                tell(key, service.uid(), service.resourceVersion(), event);
+                emit(key, service.uid(), service.resourceVersion(), event);
             }
         }
         remember(key, fresh);
@@ -192,7 +192,7 @@ public final class AssignmentReport {
         boolean isNew = !found || view.ingress().isEmpty() && view.condition().isEmpty();
         for (ServiceEvent complaint : now) {
             if (isNew && !before.contains(complaint)) {
-                tell(view.key(), service.uid(), service.resourceVersion(), complaint);
+                emit(view.key(), service.uid(), service.resourceVersion(), complaint);
             }
         }
         if (now.isEmpty()) {
@@ -219,7 +219,7 @@ public final class AssignmentReport {
         return Collections.unmodifiableMap(rejectedWrites);
     }
 
-    private void tell(ServiceKey service, String uid, String resourceVersion, ServiceEvent event) {
+    private void emit(ServiceKey service, String uid, String resourceVersion, ServiceEvent event) {
         record(ObjectRef.service(service.namespace(), service.name(), uid, resourceVersion), event);
         logFailure(service, event);
     }
