@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,6 +201,19 @@ public final class Allocator {
     public boolean assignsAutomatically(String poolName, Applicant applicant) {
         AllocatorPool pool = pools.byName(poolName);
         return pool != null && pool.pool().autoAssign() && pool.closedWithoutRequest(applicant) == null;
+    }
+
+    /** Describes the pools in the order in which they are tried automatically, with the reason for each one that is skipped. */
+    public List<String> describePoolOrder(Applicant applicant) {
+        return Stream.concat(pools.pinned().stream(), pools.plain().stream())
+                .map(pool -> {
+                    Why closed = pool.closedWithoutRequest(applicant);
+                    if (closed != null) {
+                        return pool.name() + " (skipped: serviceAllocation does not match)";
+                    }
+                    return pool.pool().autoAssign() ? pool.name() : pool.name() + " (skipped: autoAssign is false)";
+                })
+                .toList();
     }
 
     /** All assignments, in no order; a view that is valid until the next change. */

@@ -13,7 +13,9 @@ import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.plan.WaitingServices;
 import dev.metallbj.controller.service.report.AssignmentReporter;
+import dev.metallbj.controller.service.report.PoolChoiceLog;
 import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.state.HomePlan;
@@ -190,7 +192,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (held && phase != Phase.WITHOUT_CONFIGURATION) {
             agenda.add(service);
         } else if (phase == Phase.RUNNING) {
-            decide(service, true);
+            process(service, true);
             drainAgenda();
         }
     }
@@ -310,9 +312,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
         do {
             while (!agenda.isEmpty()) {
-                decide(agenda.removeFirst(), false);
+                process(agenda.removeFirst(), false);
             }
-            stale.take().forEach(service -> decide(service, true));
+            stale.take().forEach(service -> process(service, true));
         } while (!agenda.isEmpty());
         scheduleRefill();
         afterwards.run();
@@ -331,35 +333,52 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** @param now whether to write even what could wait */
-    private void decide(ServiceKey key, boolean now) {
+    /** Reconciles a Service, unless it is not ours or must wait for a write or a conflict to end. */
+    private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
         if (latest.isEmpty()) {
-            return; // A deletion is a change of its own.
+            return; // The deletion arrives as an event of its own.
         }
-        ServiceView view = ServiceViews.of(latest.get());
+        ServiceView request = ServiceViews.of(latest.get());
         if (writes.postponed(key)) {
-            reserve(latest.get(), view);
-        } else if (!planner.isOurs(view)) {
+            reserve(latest.get(), request);
+        } else if (!planner.isOurs(request)) {
             release(key);
         } else if (!isPausedByConflict(key)) {
-            Plan plan = plan(view);
-            HomePlan home = homes.plan(view, plan, System.nanoTime());
-            StoredStatePlanner.Decision stored = states.plan(view, plan, home, System.nanoTime());
-            if (stored.retry()) {
-                retryAnnotations(key);
-            }
-            agenda.addAll(home.followers());
-            stale.remove(key);
-            report.annotations(
-                    latest.get(),
-                    view,
-                    Stream.concat(home.input().warning().stream(), stored.notice().stream())
-                            .toList(),
-                    phase == Phase.FIRST_PASS);
-            if (!planned.carryOut(latest.get(), view, plan, stored.state(), now, phase == Phase.FIRST_PASS)) {
-                stale.add(view);
-            }
+            reconcile(latest.get(), request, urgent);
+        }
+    }
+
+    /**
+     * Runs the whole flow for one Service. The write is asynchronous, and {@link #written} reports its result.
+     *
+     * @param urgent whether to write at once even if only the wording of the condition changes
+     */
+    private void reconcile(Service service, ServiceView request, boolean urgent) {
+        long now = System.nanoTime();
+        boolean firstPass = phase == Phase.FIRST_PASS;
+
+        // 1. Allocate the IPs.
+        Plan plan = plan(request);
+        PoolChoiceLog.log(request, plan, allocator);
+
+        // 2. Choose the home node, and decide what to store on the Service.
+        HomePlan home = homes.plan(request, plan, now);
+        agenda.addAll(home.followers());
+        StoredStatePlanner.Decision stored = states.plan(request, plan, home, now);
+        if (stored.retry()) {
+            retryAnnotations(request.key());
+        }
+
+        // 3. Report annotations that have no effect.
+        List<ServiceEvent> notices = Stream.concat(home.input().warning().stream(), stored.notice().stream())
+                .toList();
+        report.annotations(service, request, notices, firstPass);
+
+        // 4. Write the status, or queue a rewording for later.
+        stale.remove(request.key());
+        if (!planned.carryOut(service, request, plan, stored.state(), urgent, firstPass)) {
+            stale.add(request);
         }
     }
 

@@ -36,7 +36,7 @@ public final class AddressHistory {
     private AddressHistory() {}
 
     /** Returns the IPs that the Service may get back. */
-    static List<IpAddress> of(ServiceView service, Allocator allocator) {
+    public static List<IpAddress> of(ServiceView service, Allocator allocator) {
         return merge(service, address -> isAvailableAnyway(service, address, allocator));
     }
 
