@@ -34,6 +34,8 @@ controller:
   logLevel: info
   webhookMode: enabled
   statusPagePort: 7480
+  # Set to false if Terraform or an admission policy manages the annotations of your Services.
+  annotationCopies: true
   image: {}
   command: ""
   extraArgs: []

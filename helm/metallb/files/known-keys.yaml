@@ -6,6 +6,7 @@ communities: none
 configInline: used
 controller: group
 controller.affinity: used
+controller.annotationCopies: used
 controller.command: used
 controller.enabled: used
 controller.extraArgs: used
