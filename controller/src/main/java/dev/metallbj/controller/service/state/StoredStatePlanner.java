@@ -61,7 +61,7 @@ public final class StoredStatePlanner {
         return changed;
     }
 
-    /** @param now monotonic nanoseconds */
+    /** Decides the stored state for this plan. The time is in monotonic nanoseconds. */
     public Decision plan(ServiceView service, Plan plan, HomePlan home, long now) {
         StoredState before = service.state();
         boolean historyStopped = isHistoryCopyStopped(service);
