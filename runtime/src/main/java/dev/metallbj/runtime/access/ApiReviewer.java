@@ -9,47 +9,47 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 
-/** Two requests to the API server: whose token it is, then whether that user may get the path. */
+/** Authenticates a token with a TokenReview, and authorizes its user with a SubjectAccessReview. Thread-safe. */
 final class ApiReviewer implements Reviewer {
 
-    /** For each of the two. A scrape has ten seconds, and others wait behind it. */
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    /** Applies to each of the two requests. A scrape times out after 10 s, and other scrapes may wait behind it. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final String TOKENS = "/apis/authentication.k8s.io/v1/tokenreviews";
-    private static final String RIGHTS = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
+    private static final String TOKEN_REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
+    private static final String ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
 
     private final ObjectMapper json = new ObjectMapper();
     private final BoundedRequests requests;
     private final String path;
 
     ApiReviewer(KubernetesClient client, String path) {
-        this.requests = new BoundedRequests(client, LIMIT);
+        this.requests = new BoundedRequests(client, REQUEST_TIMEOUT);
         this.path = path;
     }
 
     @Override
     public Review review(String token) {
-        ObjectNode question = object("authentication.k8s.io/v1", "TokenReview");
-        question.putObject("spec").put("token", token);
-        JsonNode answer = post(TOKENS, question);
-        if (!answer.path("authenticated").asBoolean()) {
-            return new Review.Unknown(answer.path("error").asText(""));
+        ObjectNode review = object("authentication.k8s.io/v1", "TokenReview");
+        review.putObject("spec").put("token", token);
+        JsonNode response = post(TOKEN_REVIEWS, review);
+        if (!response.path("authenticated").asBoolean()) {
+            return new Review.Unknown(response.path("error").asText(""));
         }
-        JsonNode user = answer.path("user");
+        JsonNode user = response.path("user");
         return mayGet(user)
                 ? new Review.Granted()
                 : new Review.Denied(user.path("username").asText());
     }
 
     private boolean mayGet(JsonNode user) {
-        ObjectNode question = object("authorization.k8s.io/v1", "SubjectAccessReview");
-        ObjectNode spec = question.putObject("spec");
+        ObjectNode review = object("authorization.k8s.io/v1", "SubjectAccessReview");
+        ObjectNode spec = review.putObject("spec");
         spec.set("user", user.path("username"));
         copy(user, spec, "uid");
         copy(user, spec, "groups");
         copy(user, spec, "extra");
         spec.putObject("nonResourceAttributes").put("path", path).put("verb", "get");
-        return post(RIGHTS, question).path("allowed").asBoolean();
+        return post(ACCESS_REVIEWS, review).path("allowed").asBoolean();
     }
 
     private static void copy(JsonNode from, ObjectNode to, String field) {
@@ -62,13 +62,13 @@ final class ApiReviewer implements Reviewer {
         return json.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
     }
 
-    /** Returns the status of the answer. */
-    private JsonNode post(String where, ObjectNode question) {
-        String answer = requests.make(client -> client.raw(where, "POST", question.toString()));
+    /** Creates a review and returns its {@code status}. */
+    private JsonNode post(String url, ObjectNode review) {
+        String response = requests.make(client -> client.raw(url, "POST", review.toString()));
         try {
-            return json.readTree(answer).path("status");
-        } catch (JsonProcessingException malformed) {
-            throw new KubernetesClientException("the response from " + where + " is not JSON", malformed);
+            return json.readTree(response).path("status");
+        } catch (JsonProcessingException e) {
+            throw new KubernetesClientException("the response from " + url + " is not JSON", e);
         }
     }
 }

@@ -14,22 +14,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets those in whose token the cluster knows and who may get the path, as the API server's own metrics do it. What it said is remembered: who was let in
- * for a minute, who was not for ten seconds; and while it cannot be asked, who was let in before stays so for ten minutes, because it is then that metrics
- * are looked at. Any thread; while one waits for the API server, the others go on.
+ * Allows a request if the API server accepts its token and the user may get the path. The API server protects its own
+ * metrics in the same way.
+ *
+ * <p>A grant is cached for one minute and a denial for 10 s. While the API server is unreachable, an earlier grant
+ * stays valid for up to 10 minutes, because metrics matter most during an outage.
+ *
+ * <p>Thread-safe. A thread that waits for the API server does not block the others.
  */
 public final class ClusterAccess implements Access {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAccess.class);
 
-    private static final Duration GRANT_COUNTS = Duration.ofSeconds(60);
-    private static final Duration REFUSAL_COUNTS = Duration.ofSeconds(10);
-    private static final Duration GRANT_LASTS = Duration.ofMinutes(10);
-    private static final Duration ASK_AGAIN_AFTER_FAILURE = Duration.ofSeconds(5);
-    private static final long QUIET_NANOS = Duration.ofSeconds(60).toNanos();
+    private static final Duration GRANT_TTL = Duration.ofSeconds(60);
+    private static final Duration DENIAL_TTL = Duration.ofSeconds(10);
+    private static final Duration MAX_GRANT_AGE = Duration.ofMinutes(10);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(60).toNanos();
 
-    /** Of each kind. A cluster has one or two Prometheus. */
-    private static final int REMEMBERED = 64;
+    /** Applies to grants and to denials separately. A cluster usually has one or two Prometheus servers. */
+    private static final int CACHE_SIZE = 64;
 
     /** Limits token reviews, so that a client that sends invented tokens cannot keep the API server busy. */
     private static final Duration REVIEW_INTERVAL = Duration.ofMillis(200);
@@ -39,16 +43,16 @@ public final class ClusterAccess implements Access {
     private final Reviewer reviewer;
     private final String path;
     private final LongSupplier nanos;
-    private final RememberedTokens<Decision.Allowed> granted = new RememberedTokens<>(REMEMBERED);
-    private final RememberedTokens<Decision.Refused> refused = new RememberedTokens<>(REMEMBERED);
+    private final DecisionCache<Decision.Allowed> granted = new DecisionCache<>(CACHE_SIZE);
+    private final DecisionCache<Decision.Refused> refused = new DecisionCache<>(CACHE_SIZE);
     private final TokenBucket reviewLimiter;
-    private long lastLine;
+    private long lastLogged;
 
     /**
-     * Asks with a client; makes no request yet.
+     * Creates an instance without sending a request.
      *
-     * @param client made by {@link dev.metallbj.runtime.kubernetes.Clients}
-     * @param path that is read, for example {@code /metrics}
+     * @param client created by {@link dev.metallbj.runtime.kubernetes.Clients}
+     * @param path the protected path, for example {@code /metrics}
      */
     public ClusterAccess(KubernetesClient client, String path) {
         this(new ApiReviewer(client, path), path, System::nanoTime);
@@ -59,7 +63,7 @@ public final class ClusterAccess implements Access {
         this.path = path;
         this.nanos = nanos;
         this.reviewLimiter = new TokenBucket(REVIEW_BURST, REVIEW_INTERVAL, nanos.getAsLong());
-        this.lastLine = nanos.getAsLong() - QUIET_NANOS;
+        this.lastLogged = nanos.getAsLong() - LOG_INTERVAL_NANOS;
     }
 
     @Override
@@ -72,16 +76,16 @@ public final class ClusterAccess implements Access {
         }
         TokenHash hash = TokenHash.of(token.get());
         long now = nanos.getAsLong();
-        return withoutAsking(hash, now).orElseGet(() -> ask(token.get(), hash, now));
+        return decideFromCache(hash, now).orElseGet(() -> review(token.get(), hash, now));
     }
 
-    private synchronized Optional<Decision> withoutAsking(TokenHash hash, long now) {
+    private synchronized Optional<Decision> decideFromCache(TokenHash hash, long now) {
         Optional<Decision> known =
-                granted.get(hash, now).<Decision>map(one -> one).or(() -> refused.get(hash, now));
+                granted.get(hash, now).<Decision>map(allowed -> allowed).or(() -> refused.get(hash, now));
         if (known.isPresent() || reviewLimiter.tryAcquire(now)) {
             return known;
         }
-        return Optional.of(earlier(
+        return Optional.of(earlierGrantOr(
                 hash,
                 now,
                 new Decision.Refused(
@@ -90,18 +94,18 @@ public final class ClusterAccess implements Access {
                                 + " scrape, or try again later")));
     }
 
-    private Decision ask(String token, TokenHash hash, long now) {
+    private Decision review(String token, TokenHash hash, long now) {
         try {
-            return remember(reviewer.review(token), hash, now);
-        } catch (KubernetesClientException failed) {
-            return cannotAsk(failed, hash, now);
+            return cache(reviewer.review(token), hash, now);
+        } catch (KubernetesClientException e) {
+            return onReviewFailure(e, hash, now);
         }
     }
 
-    private synchronized Decision remember(Review review, TokenHash hash, long now) {
+    private synchronized Decision cache(Review review, TokenHash hash, long now) {
         return switch (review) {
             case Review.Granted _ ->
-                granted.put(hash, new Decision.Allowed(), now, GRANT_COUNTS.toNanos(), GRANT_LASTS.toNanos());
+                granted.put(hash, new Decision.Allowed(), now, GRANT_TTL.toNanos(), MAX_GRANT_AGE.toNanos());
             case Review.Denied denied ->
                 refuse(
                         hash,
@@ -129,26 +133,26 @@ public final class ClusterAccess implements Access {
 
     private Decision refuse(TokenHash hash, long now, Decision.Refused refusal) {
         granted.forget(hash);
-        return refused.put(hash, refusal, now, REFUSAL_COUNTS.toNanos(), REFUSAL_COUNTS.toNanos());
+        return refused.put(hash, refusal, now, DENIAL_TTL.toNanos(), DENIAL_TTL.toNanos());
     }
 
-    /** Who was let in before is so again when there is no telling. */
-    private Decision earlier(TokenHash hash, long now, Decision.Refused otherwise) {
-        return granted.extend(hash, now, ASK_AGAIN_AFTER_FAILURE.toNanos())
-                .<Decision>map(one -> one)
+    /** Falls back to an expired grant when the token cannot be reviewed now. */
+    private Decision earlierGrantOr(TokenHash hash, long now, Decision.Refused otherwise) {
+        return granted.extend(hash, now, RETRY_INTERVAL.toNanos())
+                .<Decision>map(allowed -> allowed)
                 .orElse(otherwise);
     }
 
-    private synchronized Decision cannotAsk(KubernetesClientException failed, TokenHash hash, long now) {
-        String why = Failure.of(failed) == Failure.FORBIDDEN
+    private synchronized Decision onReviewFailure(KubernetesClientException failed, TokenHash hash, long now) {
+        String message = Failure.of(failed) == Failure.FORBIDDEN
                 ? "this component is not allowed to verify tokens with the API server: allow the"
                         + " verb create on tokenreviews (authentication.k8s.io) and subjectaccessreviews"
                         + " (authorization.k8s.io) in the ClusterRole of its service account"
                 : "cannot verify the token with the API server, try again later: " + Causes.line(failed);
-        if (now - lastLine >= QUIET_NANOS) {
-            lastLine = now;
-            LOG.atWarn().addKeyValue("cause", Causes.line(failed)).log("rejected a metrics scrape: " + why);
+        if (now - lastLogged >= LOG_INTERVAL_NANOS) {
+            lastLogged = now;
+            LOG.atWarn().addKeyValue("cause", Causes.line(failed)).log("rejected a metrics scrape: " + message);
         }
-        return earlier(hash, now, new Decision.Refused(503, why));
+        return earlierGrantOr(hash, now, new Decision.Refused(503, message));
     }
 }

@@ -1,25 +1,26 @@
 package dev.metallbj.runtime.access;
 
-/** Who knows tokens and rights: the API server. */
+/** Authenticates and authorizes a bearer token. */
 @FunctionalInterface
 interface Reviewer {
 
     /**
-     * Asks; blocks for some seconds at most.
+     * Reviews a token. Blocks for a few seconds at most.
      *
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException when there is no answer, or this program may not ask
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server does not respond, or this
+     *     component may not create reviews
      */
     Review review(String token);
 
-    /** What the API server says about a token. */
+    /** The result of a review. */
     sealed interface Review {
-        /** Its owner may get the metrics. */
+        /** The token's user may read the metrics. */
         record Granted() implements Review {}
 
-        /** Its owner may not. */
+        /** The token is valid, but its user may not read the metrics. */
         record Denied(String user) implements Review {}
 
-        /** It is nobody's, or no more. */
+        /** The token is invalid or has expired. */
         record Unknown(String reason) implements Review {}
     }
 }

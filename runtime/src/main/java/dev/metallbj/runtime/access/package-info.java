@@ -1,10 +1,10 @@
 /**
- * Owns the question who may scrape over HTTPS: whose token it is and whether its owner may get {@code /metrics}, asked of the API server and
- * remembered for a while.
+ * Decides which clients may scrape metrics over HTTPS. The API server authenticates the token and authorizes {@code
+ * /metrics}, and the decision is cached.
  *
- * <p>An edge. Runs on the metrics port's threads. Must not know HTTP servers or what is measured.
+ * <p>This package does I/O on the metrics port's threads. It does not know how HTTP is served or what is measured.
  *
- * <p>Source: Kubernetes API, authentication.k8s.io/v1 TokenReview and authorization.k8s.io/v1 SubjectAccessReview; RFC 6750 (bearer tokens).
+ * <p>Sources: the Kubernetes TokenReview and SubjectAccessReview APIs, and RFC 6750 (bearer tokens).
  */
 @NullMarked
 package dev.metallbj.runtime.access;

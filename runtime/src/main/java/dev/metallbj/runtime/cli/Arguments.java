@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 
-/** The values of a command line that was understood. Immutable. */
+/** The values of a parsed command line. Immutable. */
 public final class Arguments {
 
     private final Map<String, Object> values;
@@ -19,11 +19,11 @@ public final class Arguments {
     }
 
     /**
-     * The value of a flag: from the command line, else from its environment variable, else its default.
+     * Returns a flag's value from the command line, its environment variable or its default, in that order.
      *
-     * @throws IllegalArgumentException when the flag was not declared on this command line: a programming error
+     * @throws IllegalArgumentException if the flag was not declared for this command line
      */
-    // The value was made by this very flag's type in CommandLine, so the cast holds.
+    // The cast is safe because this flag's own type parsed the value.
     @SuppressWarnings("unchecked")
     public <T> T get(Flag<T> flag) {
         Object value = values.get(flag.name());
@@ -33,17 +33,17 @@ public final class Arguments {
         return (T) value;
     }
 
-    /** Whether the user set it, by flag or by environment variable. */
+    /** Returns whether the user set the flag or its environment variable. */
     public boolean isGiven(Flag<?> flag) {
         return given.contains(flag.name());
     }
 
-    /** The flags without effect that the user gave, each once. */
+    /** Returns the flags that the user set but that have no effect, without duplicates. */
     public List<IgnoredFlag> ignored() {
         return ignored;
     }
 
-    /** Says one line per flag without effect; called once, when logging is set up. */
+    /** Logs one line for each flag that has no effect. Call it once, after logging is set up. */
     public void reportIgnored(Logger log) {
         for (IgnoredFlag flag : ignored) {
             log.atInfo()

@@ -8,16 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The flags of one program, and the reading of them in the manner of Go: {@code --flag=value}, {@code --flag value}, one dash or two,
- * {@code --bool} or {@code --bool=false}; the last of several counts; no positional arguments.
+ * Declares a component's flags and parses them as Go does. Thread-safe.
+ *
+ * <p>The accepted forms are {@code --flag=value}, {@code --flag value}, {@code --bool} and {@code --bool=false}, with
+ * one or two dashes. If a flag is repeated, the last value applies. Positional arguments are not allowed.
  */
 public final class CommandLine {
 
-    /** Exit code of a run that ended as it should, {@code --help} included. */
+    /** The exit code for success, including {@code --help}. */
     public static final int OK = 0;
-    /** Exit code when the surroundings do not allow the program to start. */
+    /** The exit code when the environment prevents the component from starting. */
     public static final int FAILED = 1;
-    /** Exit code when the command line is wrong. */
+    /** The exit code for an invalid command line. */
     public static final int MISUSED = 2;
 
     private final String program;
@@ -26,70 +28,76 @@ public final class CommandLine {
     private final Map<String, IgnoredFlag> ignored = new LinkedHashMap<>();
 
     /**
-     * @param program its name as in the error lines, for example {@code metallb-controller}
+     * Declares a command line.
+     *
+     * @param program the name in error messages, for example {@code metallb-controller}
      * @param summary one sentence for {@code --help}
-     * @param flags in the order of {@code --help}
-     * @param ignored what is accepted without effect
-     * @throws IllegalArgumentException when a name is declared twice
+     * @param flags in the order in which {@code --help} lists them
+     * @param ignored the flags that are accepted but have no effect
+     * @throws IllegalArgumentException if a name is declared twice
      */
     public CommandLine(String program, String summary, List<Flag<?>> flags, List<IgnoredFlag> ignored) {
         this.program = requireNonNull(program);
         this.summary = requireNonNull(summary);
         for (Flag<?> flag : flags) {
-            unique(this.flags.put(flag.name(), flag) == null, flag.name());
+            requireUnique(this.flags.put(flag.name(), flag) == null, flag.name());
         }
         for (IgnoredFlag flag : ignored) {
-            unique(this.ignored.put(flag.name(), flag) == null && !this.flags.containsKey(flag.name()), flag.name());
+            requireUnique(
+                    this.ignored.put(flag.name(), flag) == null && !this.flags.containsKey(flag.name()), flag.name());
         }
     }
 
     /**
-     * Reads the command line and runs the program with it: help goes to {@code out}, one line about what is wrong to {@code err}.
+     * Parses the command line and runs the component. Prints help to {@code out} and a one-line error to {@code err}.
      *
-     * @return the exit code; only {@code main} ends the process with it
+     * @return the exit code, which only {@code main} passes to {@link System#exit}
      */
     public int run(String[] args, Map<String, String> environment, PrintStream out, PrintStream err, Program body) {
         try {
-            Reading reading = read(List.of(args), environment);
-            if (reading.asksForHelp()) {
+            ArgumentParser parser = read(List.of(args), environment);
+            if (parser.asksForHelp()) {
                 out.print(help());
                 return OK;
             }
-            return body.run(reading.result());
-        } catch (UsageException wrong) {
-            err.println(program + ": " + wrong.getMessage());
+            return body.run(parser.result());
+        } catch (UsageException e) {
+            err.println(program + ": " + e.getMessage());
             return MISUSED;
-        } catch (StartupException failed) {
-            err.println(program + ": " + failed.getMessage());
+        } catch (StartupException e) {
+            err.println(program + ": " + e.getMessage());
             return FAILED;
         }
     }
 
     /**
-     * Reads the command line; {@code --help} counts for nothing here.
+     * Parses the command line without printing help.
      *
-     * @throws UsageException for an unknown flag, a missing or bad value (also of an environment variable), or a positional argument
+     * @throws UsageException for an unknown flag, a positional argument, or a missing or invalid value of a flag or an
+     *     environment variable
      */
     public Arguments parse(List<String> args, Map<String, String> environment) throws UsageException {
         return read(args, environment).result();
     }
 
-    /** All flags with environment variable, default and description, one per line; ends with a newline. */
+    /**
+     * Returns the help text, with each flag's environment variable, default and description. It ends with a newline.
+     */
     public String help() {
         return new HelpText(program, summary).write(flags.values(), ignored.values());
     }
 
-    private Reading read(List<String> args, Map<String, String> environment) throws UsageException {
-        Reading reading = new Reading(flags, ignored);
-        reading.arguments(args);
-        if (!reading.asksForHelp()) {
-            reading.environment(environment);
+    private ArgumentParser read(List<String> args, Map<String, String> environment) throws UsageException {
+        ArgumentParser parser = new ArgumentParser(flags, ignored);
+        parser.arguments(args);
+        if (!parser.asksForHelp()) {
+            parser.environment(environment);
         }
-        return reading;
+        return parser;
     }
 
-    private static void unique(boolean yes, String name) {
-        if (!yes) {
+    private static void requireUnique(boolean unique, String name) {
+        if (!unique) {
             throw new IllegalArgumentException("flag --" + name + " is declared twice");
         }
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The flags that controller and speaker share. */
+/** The flags that the controller and the speaker share. */
 public final class CommonFlags {
 
     public static final Flag<Integer> PORT =
@@ -67,7 +67,7 @@ public final class CommonFlags {
             false,
             "Serve metrics over HTTPS. A self-signed certificate is used unless --metrics-cert-dir" + " contains one.");
 
-    /** All of the above, in the order of {@code --help}. */
+    /** All shared flags, in the order in which {@code --help} lists them. */
     public static final List<Flag<?>> ALL = List.of(
             PORT,
             LOG_LEVEL,
@@ -82,7 +82,7 @@ public final class CommonFlags {
             TLS_CIPHER_SUITES,
             TLS_CURVE_PREFERENCES);
 
-    /** What the original knows and this program has no use for. */
+    /** MetalLB's flags that have no effect here. */
     public static final List<IgnoredFlag> IGNORED = List.of(
             new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler; use JDK Flight Recorder"),
             new IgnoredFlag("host", false, "the ports listen on all addresses"),
@@ -92,17 +92,17 @@ public final class CommonFlags {
                     "frrk8s-secret-passthrough", true, "the speaker implements BGP natively and does not use FRR"),
             new IgnoredFlag("webhook-http2", true, "the webhook supports only HTTP/1.1"));
 
-    /** Where Kubernetes writes the namespace of the Pod's service account. */
+    /** The file in which Kubernetes provides the namespace of the Pod's service account. */
     public static final Path SERVICE_ACCOUNT_NAMESPACE =
             Path.of("/var/run/secrets/kubernetes.io/serviceaccount/namespace");
 
     private CommonFlags() {}
 
     /**
-     * The operator's own namespace: the flag, else METALLB_NAMESPACE, else the service account's file.
+     * Returns the component's namespace from the flag, METALLB_NAMESPACE or the service account's file, in that order.
      *
-     * @param file {@link #SERVICE_ACCOUNT_NAMESPACE}, or another one in a test
-     * @throws UsageException when none of them gives one
+     * @param file {@link #SERVICE_ACCOUNT_NAMESPACE}, except in tests
+     * @throws UsageException if none of them has a value
      */
     public static String namespace(Arguments arguments, Path file) throws UsageException {
         String given = arguments.get(NAMESPACE);
@@ -115,8 +115,8 @@ public final class CommonFlags {
             if (!namespace.isEmpty()) {
                 return namespace;
             }
-        } catch (IOException notInACluster) {
-            // Falls through: outside a cluster the user has to say it.
+        } catch (IOException e) {
+            // Outside a cluster there is no such file, and the user must set the namespace.
         }
         throw new UsageException(
                 "no namespace: set --namespace=NAME or METALLB_NAMESPACE (none found in " + file + ")");

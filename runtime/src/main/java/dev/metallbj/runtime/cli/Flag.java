@@ -1,22 +1,22 @@
 package dev.metallbj.runtime.cli;
 
 /**
- * One flag, declared.
+ * The declaration of a flag.
  *
- * @param name without dashes, as the user writes it
- * @param environment the variable that stands in when the flag is absent; empty for none
- * @param type how its text is read and shown
- * @param fallback its value when neither flag nor variable is given
+ * @param name the name without dashes
+ * @param environment the variable that applies when the flag is absent, or empty for none
+ * @param type how the value is parsed and printed
+ * @param fallback the default value
  * @param description one sentence for {@code --help}
  */
 public record Flag<T>(String name, String environment, ValueType<T> type, T fallback, String description) {
 
-    /** A flag without an environment variable. */
+    /** Declares a flag without an environment variable. */
     public static <T> Flag<T> of(String name, ValueType<T> type, T fallback, String description) {
         return new Flag<>(name, "", type, fallback, description);
     }
 
-    /** The same flag, with an environment variable that counts when the flag is absent. */
+    /** Returns a copy with an environment variable that applies when the flag is absent. */
     public Flag<T> orElseFrom(String variable) {
         return new Flag<>(name, variable, type, fallback, description);
     }

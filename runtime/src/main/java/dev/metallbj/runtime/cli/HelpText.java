@@ -2,7 +2,7 @@ package dev.metallbj.runtime.cli;
 
 import java.util.Collection;
 
-/** Lays out {@code --help}: per flag one line with its form, one with what it means. */
+/** Formats the output of {@code --help}, with one line for each flag's syntax and one for its description. */
 record HelpText(String program, String summary) {
 
     String write(Collection<Flag<?>> flags, Collection<IgnoredFlag> ignored) {

@@ -1,10 +1,10 @@
 package dev.metallbj.runtime.cli;
 
 /**
- * A flag of the original that is accepted, so that old manifests start, and that changes nothing (behaviour 8.1).
+ * A MetalLB flag that has no effect. It is accepted so that existing manifests keep working (behaviour 8.1).
  *
- * @param name without dashes
- * @param bool whether it may stand without a value, as Go's boolean flags do
- * @param why what the log line says about it
+ * @param name the name without dashes
+ * @param bool whether the flag may be given without a value, like Go's boolean flags
+ * @param why the reason that is logged
  */
 public record IgnoredFlag(String name, boolean bool, String why) {}

@@ -1,15 +1,15 @@
 package dev.metallbj.runtime.cli;
 
-/** What runs once the command line has been understood. */
+/** The body of a component, which runs after its command line has been parsed. */
 @FunctionalInterface
 public interface Program {
 
     /**
-     * Runs to its end on the calling thread.
+     * Runs the component on the calling thread until it exits.
      *
      * @return the exit code of the process
-     * @throws UsageException when flags that are each correct cannot be used together; exit code 2
-     * @throws StartupException when the surroundings do not allow a start; exit code 1
+     * @throws UsageException if valid flags conflict with each other (exit code 2)
+     * @throws StartupException if the environment prevents the start (exit code 1)
      */
     int run(Arguments arguments) throws UsageException, StartupException;
 }

@@ -1,22 +1,18 @@
 package dev.metallbj.runtime.cli;
 
-/** The program cannot start because of its surroundings (a port in use, an unreadable certificate). The message is one line. Exit code 1. */
+/** Reports that the environment prevents a start, for example because a port is in use. The exit code is 1. */
 public final class StartupException extends Exception {
 
     /**
-     * With its line.
+     * Creates the exception.
      *
-     * @param line one line that names the flag and the value concerned
+     * @param line a one-line message that names the flag and its value
      */
     public StartupException(String line) {
         super(line);
     }
 
-    /**
-     * With its line.
-     *
-     * @param line as above; the cause is for debugging only and never printed
-     */
+    /** Creates the exception with a cause, which is only for debugging and is never printed. */
     public StartupException(String line, Throwable cause) {
         super(line, cause);
     }

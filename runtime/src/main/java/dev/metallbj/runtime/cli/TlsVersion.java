@@ -1,11 +1,11 @@
 package dev.metallbj.runtime.cli;
 
-/** The values of {@code --tls-min-version}, written as Kubernetes components write them: {@code VersionTLS12}. */
+/** The values of {@code --tls-min-version}, in the notation of Kubernetes components, such as {@code VersionTLS12}. */
 public enum TlsVersion {
     TLS12("VersionTLS12", "TLSv1.2"),
     TLS13("VersionTLS13", "TLSv1.3");
 
-    /** Reads the Kubernetes names. TLS 1.0 and 1.1 are not offered: the JDK has them disabled. */
+    /** Parses the Kubernetes names. TLS 1.0 and 1.1 are not offered, because the JDK disables them. */
     public static final ValueType<TlsVersion> TYPE = new ValueType<>(
             "VersionTLS12|VersionTLS13",
             "VersionTLS12 or VersionTLS13",
@@ -21,7 +21,7 @@ public enum TlsVersion {
         this.protocol = protocol;
     }
 
-    /** The JDK's name of the protocol, for example {@code TLSv1.3}. */
+    /** Returns the JDK's name for the protocol, for example {@code TLSv1.3}. */
     public String protocol() {
         return protocol;
     }

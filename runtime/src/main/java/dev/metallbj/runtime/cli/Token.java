@@ -3,11 +3,11 @@ package dev.metallbj.runtime.cli;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One argument taken apart.
+ * A command-line argument, split into its parts.
  *
  * @param name the flag's name without dashes
- * @param attached the text after {@code =}; null without one
- * @param next the argument that follows; null at the end
+ * @param attached the value after {@code =}, or null if there is none
+ * @param next the following argument, or null if this is the last one
  */
 record Token(
         String name, @Nullable String attached, @Nullable String next) {
@@ -24,7 +24,7 @@ record Token(
                 : new Token(rest.substring(0, equals), rest.substring(equals + 1), next);
     }
 
-    /** Whether the value is the argument that follows; a boolean never takes it, as in Go. */
+    /** Returns whether the next argument is this flag's value. As in Go, that is never the case for a boolean flag. */
     boolean takesNext(boolean bool) {
         return attached == null && !bool;
     }

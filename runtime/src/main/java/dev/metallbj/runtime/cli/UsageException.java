@@ -1,12 +1,12 @@
 package dev.metallbj.runtime.cli;
 
-/** The user gave something that cannot be used. The message is one line that names the flag, the value and what would be right. Exit code 2. */
+/** Reports an invalid flag or environment variable. The exit code is 2. */
 public final class UsageException extends Exception {
 
     /**
-     * With its line.
+     * Creates the exception.
      *
-     * @param line one line, without a trailing newline
+     * @param line a one-line message that names the flag, its value and the expected value
      */
     public UsageException(String line) {
         super(line);

@@ -12,13 +12,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How the text of a flag becomes a value.
+ * Parses and prints the values of a flag.
  *
- * @param placeholder stands for the value in {@code --help}, for example {@code PORT}
- * @param expected what a correct value looks like; completes the sentence "want ..."
- * @param reader returns the value, or throws {@link IllegalArgumentException} when the text is not one
- * @param printer the text of a value, for the default in {@code --help}
- * @param standsAlone whether the flag may stand alone and then means {@code true}
+ * @param placeholder represents the value in {@code --help}, for example {@code PORT}
+ * @param expected describes a valid value, and completes the message "must be ..."
+ * @param reader parses a value, and throws {@link IllegalArgumentException} if it is invalid
+ * @param printer formats the default value for {@code --help}
+ * @param standsAlone whether the flag may be given without a value, which then means {@code true}
  */
 public record ValueType<T>(
         String placeholder,
@@ -27,23 +27,23 @@ public record ValueType<T>(
         Function<T, String> printer,
         boolean standsAlone) {
 
-    /** Any text, the empty one included. */
+    /** Accepts any string, including the empty one. */
     public static ValueType<String> text(String placeholder) {
         return new ValueType<>(placeholder, "text", text -> text, text -> text, false);
     }
 
-    /** A decimal integer from {@code min} to {@code max}, both included. */
+    /** Accepts a decimal integer from {@code min} to {@code max}, inclusive. */
     public static ValueType<Integer> integer(String placeholder, int min, int max) {
         String expected = "a number from " + min + " to " + max;
         return new ValueType<>(placeholder, expected, text -> readInteger(text, min, max), String::valueOf, false);
     }
 
-    /** A TCP or UDP port; 0 is allowed and means what the flag's description says. */
+    /** Accepts a TCP or UDP port. The flag's description defines the meaning of 0. */
     public static ValueType<Integer> port() {
         return integer("PORT", 0, 65535);
     }
 
-    /** An IP address without a port, or empty text for none. */
+    /** Accepts an IP address without a port, or the empty string for none. */
     public static ValueType<Optional<IpAddress>> address() {
         return new ValueType<>(
                 "ADDRESS",
@@ -53,18 +53,18 @@ public record ValueType<T>(
                 false);
     }
 
-    /** Go's boolean: 1, t, true, 0, f, false, in lower, upper or title case; the flag alone means true. */
+    /** Accepts Go's booleans: 1, t, true, 0, f and false, in lower, upper or title case. */
     public static ValueType<Boolean> bool() {
         return new ValueType<>("", "true or false", ValueType::readBoolean, String::valueOf, true);
     }
 
-    /** Go's duration: numbers with units {@code ns us ms s m h}, for example {@code 1m30s}; {@code 0} needs no unit; never negative. */
+    /** Accepts a non-negative Go duration such as {@code 1m30s}. Only {@code 0} needs no unit. */
     public static ValueType<Duration> duration() {
         return new ValueType<>(
                 "DURATION", "a duration such as 300ms, 10s or 1m30s", GoDuration::parse, GoDuration::print, false);
     }
 
-    /** One of an enum's constants, written in lower case. */
+    /** Accepts the lower-case name of an enum constant. */
     public static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {
         List<E> constants = List.of(type.getEnumConstants());
         String choices = constants.stream().map(ValueType::lower).collect(Collectors.joining("|"));
@@ -72,7 +72,7 @@ public record ValueType<T>(
                 choices, "one of " + choices, text -> readConstant(constants, text), ValueType::lower, false);
     }
 
-    /** Texts separated by commas; blanks around them are dropped; empty text is the empty list. */
+    /** Accepts a comma-separated list. Whitespace around the items and empty items are dropped. */
     public static ValueType<List<String>> list(String placeholder) {
         return new ValueType<>(
                 placeholder, "a comma-separated list", ValueType::readList, list -> String.join(",", list), false);

@@ -1,10 +1,10 @@
 /**
- * Owns the command line: which flags exist, their defaults, their environment variables, and the one line that a wrong one is answered with.
+ * Parses the command line: flags, their defaults and environment variables, help, and error messages. The syntax is
+ * that of Go's {@code flag} package, because existing manifests are written for it.
  *
- * <p>Runs on the main thread before anything else is started. Pure except for the namespace file of the service account and the two streams
- * handed to {@link dev.metallbj.runtime.cli.CommandLine#run}. Must not log by itself (logging is not set up yet), nor know Kubernetes or any program's own flags.
- *
- * <p>The form of flags is that of Go's {@code flag} package, because users' manifests are written for it.
+ * <p>This package runs on the main thread before logging is set up, so it must not log on its own. Its only I/O is the
+ * service account's namespace file and the streams passed to {@link dev.metallbj.runtime.cli.CommandLine#run}. It does
+ * not know the flags that are specific to one component.
  */
 @NullMarked
 package dev.metallbj.runtime.cli;

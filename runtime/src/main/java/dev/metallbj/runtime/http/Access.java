@@ -2,27 +2,27 @@ package dev.metallbj.runtime.http;
 
 import java.util.Optional;
 
-/** Who may read a port. Asked on the port's thread for each request, and should answer within seconds. */
+/** Authorizes requests. It is called on the port's threads for each request, and must return within seconds. */
 @FunctionalInterface
 public interface Access {
 
     /**
-     * Decides.
+     * Decides whether a request is allowed.
      *
-     * @param token that the client sent as {@code Authorization: Bearer TOKEN}; empty without one
+     * @param token the value from {@code Authorization: Bearer TOKEN}, if the client sent one
      */
     Decision decide(Optional<String> token);
 
-    /** What becomes of a request. */
+    /** The outcome for one request. */
     sealed interface Decision {
-        /** It is answered. */
+        /** The request is allowed. */
         record Allowed() implements Decision {}
 
         /**
-         * It is refused.
+         * The request is denied.
          *
-         * @param status of HTTP, 4xx or 5xx
-         * @param message what is wrong and what would be right; one line
+         * @param status an HTTP status, 4xx or 5xx
+         * @param message one line that states the problem and the fix
          */
         record Refused(int status, String message) implements Decision {}
     }

@@ -19,7 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a certificate says beside names and times (RFC 5280 section 4.2), each in DER, for {@link CertificateWriter}. Pure. */
+/** Encodes certificate extensions (RFC 5280 section 4.2) in DER, for {@link CertificateWriter}. Pure. */
 public final class CertificateExtensions {
 
     private static final int SUBJECT_KEY_IDENTIFIER = 14;
@@ -34,27 +34,27 @@ public final class CertificateExtensions {
 
     private static final byte[] TRUE = {(byte) 0xff};
 
-    /** Bits of KeyUsage, after the number of those that the last byte does not use. */
+    /** KeyUsage bit strings. The first byte is the number of unused bits. */
     private static final byte[] DIGITAL_SIGNATURE = {7, (byte) 0x80};
 
-    private static final byte[] SIGNS_CERTIFICATES_AND_LISTS = {1, 0x06};
+    private static final byte[] CERT_AND_CRL_SIGN = {1, 0x06};
 
-    /** Kinds of names (section 4.2.1.6). */
+    /** GeneralName tags (section 4.2.1.6). */
     private static final int DNS_NAME = 2;
 
     private static final int IP_ADDRESS = 7;
 
     private CertificateExtensions() {}
 
-    /** Of an authority that signs no other authorities. */
+    /** Returns the extensions of a CA that cannot sign other CAs. */
     public static List<byte[]> ofAuthority() {
         byte[] constraints = Der.element(SEQUENCE, Der.element(BOOLEAN, TRUE), Der.element(INTEGER, new byte[1]));
         return List.of(
                 critical(BASIC_CONSTRAINTS, constraints),
-                critical(KEY_USAGE, Der.element(BIT_STRING, SIGNS_CERTIFICATES_AND_LISTS)));
+                critical(KEY_USAGE, Der.element(BIT_STRING, CERT_AND_CRL_SIGN)));
     }
 
-    /** Of a TLS server that is no authority. */
+    /** Returns the extensions of a TLS server certificate. */
     public static List<byte[]> ofServer() {
         byte[] purposes = Der.element(SEQUENCE, Der.element(OBJECT_IDENTIFIER, SERVER_AUTHENTICATION));
         return List.of(
@@ -63,7 +63,7 @@ public final class CertificateExtensions {
                 extension(EXTENDED_KEY_USAGE, purposes));
     }
 
-    /** Whom it is for. */
+    /** Returns the subject alternative names. */
     public static byte[] names(Collection<String> dnsNames, Collection<InetAddress> addresses) {
         byte[][] names = Stream.concat(
                         dnsNames.stream().map(name -> Der.element(CONTEXT | DNS_NAME, name.getBytes(US_ASCII))),
@@ -72,23 +72,23 @@ public final class CertificateExtensions {
         return extension(ALTERNATIVE_NAMES, Der.element(SEQUENCE, names));
     }
 
-    /** Which key it is, and which one signs it: several authorities may have one name. */
-    public static List<byte[]> keys(PublicKey own, byte[] signer) throws GeneralSecurityException {
+    /** Returns the subject and authority key identifiers, which distinguish CAs that have the same name. */
+    public static List<byte[]> keys(PublicKey subject, byte[] signer) throws GeneralSecurityException {
         return List.of(
-                extension(SUBJECT_KEY_IDENTIFIER, Der.element(OCTET_STRING, identifier(own))),
+                extension(SUBJECT_KEY_IDENTIFIER, Der.element(OCTET_STRING, identifier(subject))),
                 extension(AUTHORITY_KEY_IDENTIFIER, Der.element(SEQUENCE, Der.element(CONTEXT, signer))));
     }
 
-    /** By which an authority's key is known: as its certificate says, or else as {@link #identifier(PublicKey)}. */
-    public static byte[] identifier(X509Certificate authority) throws GeneralSecurityException {
-        byte[] said = authority.getExtensionValue("2.5.29." + SUBJECT_KEY_IDENTIFIER);
-        byte[] value = said == null ? new byte[0] : Der.content(said);
-        // The JDK reads a certificate also when there is something else in this place.
-        boolean isSaid = value.length > 2 && value[0] == OCTET_STRING && value[1] == value.length - 2;
-        return isSaid ? Arrays.copyOfRange(value, 2, value.length) : identifier(authority.getPublicKey());
+    /** Returns a CA's key identifier from its certificate, or computes one if the certificate has none. */
+    public static byte[] identifier(X509Certificate ca) throws GeneralSecurityException {
+        byte[] extension = ca.getExtensionValue("2.5.29." + SUBJECT_KEY_IDENTIFIER);
+        byte[] value = extension == null ? new byte[0] : Der.content(extension);
+        // The JDK also accepts a certificate in which this extension is malformed.
+        boolean isValid = value.length > 2 && value[0] == OCTET_STRING && value[1] == value.length - 2;
+        return isValid ? Arrays.copyOfRange(value, 2, value.length) : identifier(ca.getPublicKey());
     }
 
-    /** The usual one (section 4.2.1.2): a digest of the key without its algorithm. */
+    /** Computes a key identifier as the SHA-1 hash of the key's bits (section 4.2.1.2). */
     public static byte[] identifier(PublicKey key) throws GeneralSecurityException {
         byte[] bits = Der.content(Der.second(key.getEncoded()));
         return MessageDigest.getInstance("SHA-1").digest(Arrays.copyOfRange(bits, 1, bits.length));
@@ -102,7 +102,7 @@ public final class CertificateExtensions {
         return Der.element(SEQUENCE, identifier(number), Der.element(OCTET_STRING, value));
     }
 
-    /** 2.5.29 and a number below 128. */
+    /** Returns the OID 2.5.29.{@code number}, for a number below 128. */
     private static byte[] identifier(int number) {
         return Der.element(OBJECT_IDENTIFIER, new byte[] {0x55, 0x1d, (byte) number});
     }

@@ -31,9 +31,9 @@ import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Writes and signs certificates, version 3 (RFC 5280), for keys of ECDSA on P-256 (RFC 5480). Any thread.
+ * Creates and signs X.509 version 3 certificates (RFC 5280) for ECDSA P-256 keys (RFC 5480). Thread-safe.
  *
- * <p>The JDK makes none, and a library for it would take 7 MiB of a controller until its next start.
+ * <p>The JDK has no API for this, and a library would occupy 7 MiB until the controller restarts.
  */
 public final class CertificateWriter {
 
@@ -47,26 +47,25 @@ public final class CertificateWriter {
 
     private static final byte[] NO_PARAMETERS = Der.element(Der.NULL);
 
-    /** Positive, at most 20 octets, not to be guessed. */
+    /** A serial number must be positive, unpredictable and at most 20 octets long. */
     private static final int SERIAL_BITS = 127;
 
-    /** From then on times are written with four digits of the year (section 4.1.2.5). */
-    private static final int LONG_YEARS = 2050;
+    /** From this year on, times have a four-digit year (section 4.1.2.5). */
+    private static final int FIRST_GENERALIZED_TIME_YEAR = 2050;
 
     private CertificateWriter() {}
 
     /**
-     * What the certificate says.
+     * The content of a certificate.
      *
-     * @param subject whose it is
-     * @param key the subject's
-     * @param begin in whole seconds, from 1950; what is below is cut off
-     * @param end the same
-     * @param extensions as {@link CertificateExtensions} gives them
+     * @param key the subject's public key
+     * @param begin the start of the validity, in 1950 or later; it is truncated to seconds
+     * @param end the end of the validity, with the same restrictions
+     * @param extensions from {@link CertificateExtensions}
      */
     public record Content(X500Principal subject, PublicKey key, Instant begin, Instant end, List<byte[]> extensions) {}
 
-    /** A new key, which takes some milliseconds of a CPU. */
+    /** Generates a key pair, which takes a few milliseconds of CPU time. */
     public static KeyPair newKey() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -74,11 +73,11 @@ public final class CertificateWriter {
     }
 
     /**
-     * Writes it.
+     * Creates and signs a certificate.
      *
-     * @param issuer who signs; the subject itself for one that vouches for itself
-     * @param signer the issuer's key: EC or RSA
-     * @throws GeneralSecurityException when that key cannot sign
+     * @param issuer the CA, or the subject for a self-signed certificate
+     * @param signer the issuer's EC or RSA key
+     * @throws GeneralSecurityException if the key cannot sign
      */
     public static X509Certificate write(Content content, X500Principal issuer, PrivateKey signer)
             throws GeneralSecurityException {
@@ -110,7 +109,7 @@ public final class CertificateWriter {
 
     private static byte[] time(Instant time) {
         ZonedDateTime utc = time.atZone(ZoneOffset.UTC);
-        boolean isLong = utc.getYear() >= LONG_YEARS;
+        boolean isLong = utc.getYear() >= FIRST_GENERALIZED_TIME_YEAR;
         DateTimeFormatter format =
                 DateTimeFormatter.ofPattern(isLong ? "uuuuMMddHHmmss'Z'" : "uuMMddHHmmss'Z'", Locale.ROOT);
         return Der.element(

@@ -5,7 +5,8 @@ import java.security.PublicKey;
 import java.util.Arrays;
 
 /**
- * As much of DER (X.690) as it takes to turn the older private key formats into PKCS #8 (RFC 5208 section 5), and to write a certificate. Pure.
+ * The part of DER (X.690) that is needed to write certificates and to convert private keys to PKCS #8 (RFC 5208 section
+ * 5). Pure.
  */
 final class Der {
 
@@ -19,36 +20,36 @@ final class Der {
     static final int GENERALIZED_TIME = 0x18;
     static final int SEQUENCE = 0x30;
 
-    /** Plus its number: a field that is known by its place. */
+    /** The class of context-specific tags. Add the tag number to it. */
     static final int CONTEXT = 0x80;
 
-    /** Beside {@link #CONTEXT}: a field that consists of elements. */
+    /** The bit that marks a field as containing other elements. */
     static final int CONSTRUCTED = 0x20;
 
     private Der() {}
 
     /**
-     * A PrivateKeyInfo with the algorithm identifier of the public key that belongs to it.
+     * Wraps a key in a PrivateKeyInfo, with the algorithm identifier of its public key.
      *
-     * @param key RSAPrivateKey (RFC 8017 appendix A.1.2) or ECPrivateKey (RFC 5915)
+     * @param key an RSAPrivateKey (RFC 8017 appendix A.1.2) or an ECPrivateKey (RFC 5915)
      */
     static byte[] privateKeyInfo(PublicKey pair, byte[] key) {
         byte[] version = element(INTEGER, new byte[1]);
         return element(SEQUENCE, version, algorithm(pair.getEncoded()), element(OCTET_STRING, key));
     }
 
-    /** The first element inside a SubjectPublicKeyInfo. */
+    /** Returns the first element of a SubjectPublicKeyInfo. */
     private static byte[] algorithm(byte[] publicKeyInfo) {
         return elementAt(publicKeyInfo, headerLength(publicKeyInfo, 0));
     }
 
-    /** The second element inside of one. The JDK has encoded it, so it is well-formed. */
+    /** Returns the second child of an element. The JDK must have encoded the element, because it is not validated. */
     static byte[] second(byte[] element) {
         int first = headerLength(element, 0);
         return elementAt(element, first + elementAt(element, first).length);
     }
 
-    /** What is inside of an element that the JDK has read or encoded. */
+    /** Returns the content of an element that the JDK has parsed or encoded. */
     static byte[] content(byte[] element) {
         return Arrays.copyOfRange(element, headerLength(element, 0), element.length);
     }
@@ -74,7 +75,7 @@ final class Der {
         return value;
     }
 
-    /** One element, whose content is what is given, in this order. */
+    /** Encodes an element whose content is the concatenation of the parts. */
     static byte[] element(int tag, byte[]... content) {
         int length = 0;
         for (byte[] part : content) {

@@ -15,7 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response, as handlers of {@code jdk.httpserver} see it. There are no contexts, attributes and filters. One thread at a time.
+ * Presents a request and its response to a {@code jdk.httpserver} handler. Contexts, attributes and filters are not
+ * supported. Not thread-safe.
  */
 final class Exchange extends HttpExchange {
 
@@ -27,14 +28,14 @@ final class Exchange extends HttpExchange {
     private final Headers headers = new Headers();
     private int status = -1;
     private Optional<ResponseBody> response = Optional.empty();
-    private boolean keeps;
+    private boolean keepAlive;
 
     /**
-     * A request whose head is read.
+     * Creates an exchange for a request whose headers have been read.
      *
-     * @param received the body as it comes
-     * @param body the same, with what was read of it already
-     * @param out to the client; is not flushed here
+     * @param received the body as it arrives from the connection
+     * @param body the whole body, including the part that has been prefetched
+     * @param out the stream to the client, which the caller flushes
      */
     Exchange(Socket client, RequestHead head, RequestBody received, InputStream body, OutputStream out) {
         this.client = client;
@@ -44,9 +45,9 @@ final class Exchange extends HttpExchange {
         this.out = out;
     }
 
-    /** Whether the connection can serve another request: the response is whole, and nobody was told otherwise. */
+    /** Returns whether the connection can be reused, which requires that both messages are complete. */
     boolean keepsConnection() {
-        return keeps
+        return keepAlive
                 && received.isEnded()
                 && response.filter(ResponseBody::isComplete).isPresent();
     }
@@ -80,7 +81,7 @@ final class Exchange extends HttpExchange {
         return body;
     }
 
-    /** After {@link #sendResponseHeaders}. */
+    /** Must be called after {@link #sendResponseHeaders}. */
     @Override
     public OutputStream getResponseBody() {
         return response.orElseThrow(() -> new IllegalStateException("the headers come first"));
@@ -94,13 +95,13 @@ final class Exchange extends HttpExchange {
         status = code;
         Framing framing =
                 length != 0 ? Framing.LENGTH : head.line().persistent() ? Framing.CHUNKS : Framing.END_OF_CONNECTION;
-        keeps = head.keepsConnection() && received.isEnded() && framing != Framing.END_OF_CONNECTION;
+        keepAlive = head.keepsConnection() && received.isEnded() && framing != Framing.END_OF_CONNECTION;
         if (framing == Framing.CHUNKS) {
             headers.set("Transfer-Encoding", "chunked");
         } else if (length > 0 || length < 0 && !getRequestMethod().equals("HEAD")) {
             headers.set("Content-Length", Long.toString(Math.max(length, 0)));
         }
-        if (!keeps) {
+        if (!keepAlive) {
             headers.set("Connection", "close");
         }
         out.write(ResponseHead.of(code, headers));
@@ -127,16 +128,16 @@ final class Exchange extends HttpExchange {
         return head.line().persistent() ? "HTTP/1.1" : "HTTP/1.0";
     }
 
-    /** Ends the response; may be repeated. */
+    /** Ends the response. Further calls have no effect. */
     @Override
     public void close() {
         try {
             if (response.isPresent()) {
                 response.get().close();
             }
-        } catch (IOException gone) {
-            // Then the response is not complete for whoever asks, and the connection ends.
-            keeps = false;
+        } catch (IOException e) {
+            // The response is incomplete, so the connection must be closed.
+            keepAlive = false;
         }
     }
 

@@ -6,25 +6,27 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 /**
- * What the probes report: alive while every loop turns, ready when every condition holds (behaviour 8.2). The API server and gossip never make
- * a program dead, only not ready. Thread-safe; each loop and condition belongs to the one thread that reports it.
+ * The state that the health endpoints report (behaviour 8.2). A component is live while all of its loops run, and ready
+ * when all of its conditions hold. Problems with the API server or gossip never affect liveness.
+ *
+ * <p>Thread-safe. Each loop and each condition is updated by one thread.
  */
 public final class Health {
 
-    /** A loop that has not turned for this long is stuck. */
+    /** A loop that has not completed an iteration for this long is stuck. */
     public static final Duration STUCK_AFTER = Duration.ofSeconds(60);
 
     private final LongSupplier nanos;
     private final CopyOnWriteArrayList<Loop> loops = new CopyOnWriteArrayList<>();
     private final CopyOnWriteArrayList<Condition> conditions = new CopyOnWriteArrayList<>();
 
-    /** With the process's monotonic clock. */
+    /** Uses {@link System#nanoTime}. */
     public Health() {
         this(System::nanoTime);
     }
 
     /**
-     * With a clock of the caller.
+     * Uses the given clock.
      *
      * @param nanos a monotonic clock in nanoseconds
      */
@@ -32,7 +34,7 @@ public final class Health {
         this.nanos = nanos;
     }
 
-    /** Declares a loop that turns at least every few seconds; it counts as turned now. */
+    /** Registers a loop that runs at least every few seconds. Its timeout starts now. */
     public Loop loop(String name) {
         Loop loop = new Loop(name);
         loops.add(loop);
@@ -40,9 +42,9 @@ public final class Health {
     }
 
     /**
-     * Declares something that has to hold before the program is ready.
+     * Registers a readiness condition.
      *
-     * @param missing what is reported until {@link Condition#holds} is called, for example "caches are not read yet"
+     * @param missing the reason that is reported until {@link Condition#holds} is called
      */
     public Condition condition(String name, String missing) {
         Condition condition = new Condition(name, missing);
@@ -50,7 +52,7 @@ public final class Health {
         return condition;
     }
 
-    /** Why the program is not alive; empty when it is. */
+    /** Returns the reasons why the component is not live, or an empty list if it is. */
     public List<String> stuck() {
         return loops.stream()
                 .filter(Loop::isStuck)
@@ -58,7 +60,7 @@ public final class Health {
                 .toList();
     }
 
-    /** Why the program is not ready; empty when it is. */
+    /** Returns the reasons why the component is not ready, or an empty list if it is. */
     public List<String> missing() {
         return conditions.stream()
                 .filter(condition -> !condition.reason.isEmpty())
@@ -66,31 +68,31 @@ public final class Health {
                 .toList();
     }
 
-    /** The sign of life of one loop. */
+    /** The heartbeat of one loop. */
     public final class Loop {
 
         private final String name;
-        private volatile long lastTurn = nanos.getAsLong();
+        private volatile long lastIteration = nanos.getAsLong();
 
         private Loop(String name) {
             this.name = name;
         }
 
-        /** Called by the loop at each turn; costs one volatile write. */
+        /** Records an iteration. This costs one volatile write. */
         public void turned() {
-            lastTurn = nanos.getAsLong();
+            lastIteration = nanos.getAsLong();
         }
 
         private boolean isStuck() {
-            return nanos.getAsLong() - lastTurn > STUCK_AFTER.toNanos();
+            return nanos.getAsLong() - lastIteration > STUCK_AFTER.toNanos();
         }
 
         private long seconds() {
-            return Duration.ofNanos(nanos.getAsLong() - lastTurn).toSeconds();
+            return Duration.ofNanos(nanos.getAsLong() - lastIteration).toSeconds();
         }
     }
 
-    /** One precondition of being ready. */
+    /** One readiness condition. */
     public static final class Condition {
 
         private final String name;
@@ -101,12 +103,12 @@ public final class Health {
             this.reason = missing;
         }
 
-        /** From now on it holds. */
+        /** Marks the condition as met. */
         public void holds() {
             reason = "";
         }
 
-        /** From now on it does not hold, and this is why; never empty. */
+        /** Marks the condition as not met. The reason must not be empty. */
         public void fails(String why) {
             reason = why;
         }

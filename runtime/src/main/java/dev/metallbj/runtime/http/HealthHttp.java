@@ -12,15 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The probes of the kubelet: {@code /healthz} for liveness, {@code /readyz} for readiness; 200 {@code ok}, or 503 with a reason per line. */
+/**
+ * Serves the kubelet's probes: {@code /healthz} for liveness and {@code /readyz} for readiness. The response is 200
+ * with {@code ok}, or 503 with one reason per line.
+ */
 public final class HealthHttp {
 
     private HealthHttp() {}
 
     /**
-     * Opens the port of {@code --health-probe-port} at {@code --health-probe-bind-address}; port 0 switches it off.
+     * Listens on {@code --health-probe-bind-address} and {@code --health-probe-port}, unless the port is 0.
      *
-     * @throws StartupException when the port cannot be had
+     * @throws StartupException if the port cannot be opened
      */
     public static HttpPort start(Arguments arguments, Health health) throws StartupException {
         int port = arguments.get(CommonFlags.HEALTH_PROBE_PORT);
@@ -35,16 +38,16 @@ public final class HealthHttp {
                     : new InetSocketAddress(
                             InetAddress.getByAddress(address.get().toBytes()), port);
             return new HttpPort(new HealthListener(socket, reasons));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             if (address.isEmpty()) {
-                throw HttpPort.cannotListen(CommonFlags.HEALTH_PROBE_PORT, port, failed);
+                throw HttpPort.cannotListen(CommonFlags.HEALTH_PROBE_PORT, port, e);
             }
             throw new StartupException(
                     "cannot listen on " + address.get() + ", TCP port " + port + " (--"
                             + CommonFlags.HEALTH_PROBE_BIND_ADDRESS.name() + ", --"
-                            + CommonFlags.HEALTH_PROBE_PORT.name() + "): " + failed.getMessage()
+                            + CommonFlags.HEALTH_PROBE_PORT.name() + "): " + e.getMessage()
                             + "; use an address of this node, and a free port",
-                    failed);
+                    e);
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.metallbj.runtime.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.metallbj.runtime.http.OpenConnections.Standing;
+import dev.metallbj.runtime.http.OpenConnections.Phase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,38 +23,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port of the probes. The kubelet restarts a program that does not answer here in time, so nobody may hold it up: one thread that never waits for
- * a client, one answer a connection, and an answer as soon as the first line of a request is there.
+ * Serves the health port. The kubelet restarts a container that does not respond in time, so no client may delay it.
+ *
+ * <p>One non-blocking platform thread sends one response per connection, as soon as the request line has arrived. It
+ * does not use {@link HttpListener}, whose virtual threads would queue behind TLS handshakes on other ports
+ * (docs/development/adr/0019).
  */
 final class HealthListener implements HttpPort.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthListener.class);
 
-    private static final int CONNECTIONS = 256;
+    private static final int MAX_CONNECTIONS = 256;
 
-    /** For a client to ask, and to leave after the answer. */
-    private static final long LIMIT_NANOS = Duration.ofSeconds(5).toNanos();
+    /** How long a client may take to send its request, and then to disconnect. */
+    private static final long CLIENT_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private static final long LOOK_MILLIS = 1000;
-    private static final long AFTER_FAILURE_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long TIMEOUT_CHECK_INTERVAL_MILLIS = 1000;
+    private static final long ACCEPT_RETRY_DELAY_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** Bytes of the first line of a request. */
-    private static final int LINE_LIMIT = 1 << 10;
+    private static final int MAX_REQUEST_LINE_BYTES = 1 << 10;
 
-    /** After those, others get their turn, so that who has just come can ask before too many others come. */
-    private static final int ACCEPTED_AT_ONCE = 64;
+    /** After this many new connections, the open ones are served, so that a new client is read before it is evicted. */
+    private static final int ACCEPT_BATCH_SIZE = 64;
 
     private final Map<String, Supplier<List<String>>> reasons;
     private final ServerSocketChannel listener;
     private final Selector selector;
-    private final OpenConnections<Client> open = new OpenConnections<>(CONNECTIONS);
+    private final OpenConnections<Client> open = new OpenConnections<>(MAX_CONNECTIONS);
     private final ByteBuffer received = ByteBuffer.allocate(4 << 10);
     private final Thread thread;
 
     /**
-     * Opens it and starts answering.
+     * Opens the port and starts serving.
      *
-     * @param reasons by path: why the answer is 503 and not 200; asked on the port's thread, and given at once
+     * @param reasons for each path, the reasons for a 503 response; the suppliers run on the port's thread and must not
+     *     block
      */
     HealthListener(InetSocketAddress address, Map<String, Supplier<List<String>>> reasons) throws IOException {
         this.reasons = reasons;
@@ -64,10 +67,10 @@ final class HealthListener implements HttpPort.Listener {
             listener.bind(address, HttpListener.BACKLOG);
             listener.configureBlocking(false);
             listener.register(selector, SelectionKey.OP_ACCEPT);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             listener.close();
             selector.close();
-            throw failed;
+            throw e;
         }
         this.thread = Thread.ofPlatform().daemon().name("health").start(this::run);
     }
@@ -76,29 +79,29 @@ final class HealthListener implements HttpPort.Listener {
         try (selector;
                 listener) {
             while (listener.isOpen()) {
-                selector.select(this::turn, open.size() == 0 ? 0 : LOOK_MILLIS);
+                selector.select(this::serve, open.size() == 0 ? 0 : TIMEOUT_CHECK_INTERVAL_MILLIS);
                 long now = System.nanoTime();
                 for (SelectionKey key : selector.keys()) {
-                    if (key.attachment() instanceof Client client && now - client.since > LIMIT_NANOS) {
-                        client.cut();
+                    if (key.attachment() instanceof Client client && now - client.since > CLIENT_TIMEOUT_NANOS) {
+                        client.close();
                     }
                 }
             }
-        } catch (IOException failed) {
-            // Then the kubelet gets no answer and starts the program anew.
-            LOG.atError().setCause(failed).log("the health port has stopped responding");
+        } catch (IOException e) {
+            // The liveness probe now fails, and the kubelet restarts the container.
+            LOG.atError().setCause(e).log("the health port has stopped responding");
         } finally {
-            open.cutAll();
+            open.closeAll();
         }
     }
 
-    private void turn(SelectionKey key) {
+    private void serve(SelectionKey key) {
         if (key.attachment() instanceof Client client) {
-            client.turn();
+            client.serve();
             return;
         }
         try {
-            for (int i = 0; i < ACCEPTED_AT_ONCE; i++) {
+            for (int i = 0; i < ACCEPT_BATCH_SIZE; i++) {
                 SocketChannel channel = listener.accept();
                 if (channel == null) {
                     return;
@@ -107,10 +110,10 @@ final class HealthListener implements HttpPort.Listener {
                 open.add(client);
                 client.begin();
             }
-        } catch (IOException failed) {
-            LOG.atDebug().setCause(failed).log("a connection could not be accepted");
-            // As when the process has no file left to open; it would be tried again all the time.
-            LockSupport.parkNanos(AFTER_FAILURE_NANOS);
+        } catch (IOException e) {
+            LOG.atDebug().setCause(e).log("a connection could not be accepted");
+            // Without a pause, a process that has run out of file descriptors would spin.
+            LockSupport.parkNanos(ACCEPT_RETRY_DELAY_NANOS);
         }
     }
 
@@ -125,21 +128,21 @@ final class HealthListener implements HttpPort.Listener {
             listener.close();
             selector.wakeup();
             thread.join();
-        } catch (IOException already) {
-            LOG.atTrace().setCause(already).log("the health port was closed already");
-        } catch (InterruptedException hurried) {
+        } catch (IOException e) {
+            LOG.atTrace().setCause(e).log("the health port was closed already");
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** One connection: a question, the answer, the end. */
+    /** One connection, which is closed after one response. */
     private final class Client implements OpenConnections.Connection {
 
         private final SocketChannel channel;
         private final InetAddress address;
         private final ByteArrayOutputStream line = new ByteArrayOutputStream(64);
-        private ByteBuffer answer = ByteBuffer.allocate(0);
-        private boolean isAsked;
+        private ByteBuffer reply = ByteBuffer.allocate(0);
+        private boolean hasRequest;
         private long since = System.nanoTime();
 
         Client(SocketChannel channel) {
@@ -151,48 +154,50 @@ final class HealthListener implements HttpPort.Listener {
             try {
                 channel.configureBlocking(false);
                 channel.register(selector, SelectionKey.OP_READ, this);
-                turn();
-            } catch (IOException gone) {
-                cut();
+                serve();
+            } catch (IOException e) {
+                close();
             }
         }
 
-        void turn() {
+        void serve() {
             try {
-                if (!answer.hasRemaining()) {
+                if (!reply.hasRemaining()) {
                     read();
                 }
                 write();
-            } catch (IOException gone) {
-                cut();
-            } catch (RuntimeException unexpected) {
-                LOG.atError().setCause(unexpected).log("cannot respond to a health probe");
-                cut();
+            } catch (IOException e) {
+                close();
+            } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("cannot respond to a health probe");
+                close();
             }
         }
 
         private void read() throws IOException {
             int count = channel.read(received.clear());
             if (count < 0) {
-                cut();
+                close();
             }
             received.flip();
-            while (!isAsked && received.hasRemaining()) {
+            while (!hasRequest && received.hasRemaining()) {
                 byte next = received.get();
-                if (next == '\n' || line.size() == LINE_LIMIT) {
-                    isAsked = true;
+                if (next == '\n' || line.size() == MAX_REQUEST_LINE_BYTES) {
+                    hasRequest = true;
                     since = System.nanoTime();
-                    answer = ByteBuffer.wrap(answer(line.toString(ISO_8859_1).stripTrailing()));
+                    reply = ByteBuffer.wrap(respondTo(line.toString(ISO_8859_1).stripTrailing()));
                 }
                 line.write(next);
             }
         }
 
-        /** What the client sends after its first line is read and dropped, or it would lose the answer. */
+        /**
+         * Anything after the request line is read and discarded. Unread data would cause a reset and lose the response.
+         */
         private void write() throws IOException {
-            if (answer.hasRemaining()) {
-                channel.write(answer);
-                boolean isDone = !answer.hasRemaining();
+            if (reply.hasRemaining()) {
+                channel.write(reply);
+                boolean isDone = !reply.hasRemaining();
                 channel.keyFor(selector).interestOps(isDone ? SelectionKey.OP_READ : SelectionKey.OP_WRITE);
                 if (isDone) {
                     channel.shutdownOutput();
@@ -206,8 +211,8 @@ final class HealthListener implements HttpPort.Listener {
         }
 
         @Override
-        public Standing standing() {
-            return isAsked ? Standing.KNOWN : Standing.NEW;
+        public Phase phase() {
+            return hasRequest ? Phase.IDLE : Phase.NEW;
         }
 
         @Override
@@ -216,31 +221,34 @@ final class HealthListener implements HttpPort.Listener {
         }
 
         @Override
-        public void cut() {
+        public void close() {
             try {
                 channel.close();
-            } catch (IOException already) {
-                LOG.atTrace().setCause(already).log("a connection was closed already");
+            } catch (IOException e) {
+                LOG.atTrace().setCause(e).log("a connection was closed already");
             }
             open.remove(this);
         }
     }
 
-    private byte[] answer(String request) {
+    private byte[] respondTo(String request) {
         try {
             RequestLine line = RequestLine.parse(request);
-            Supplier<List<String>> asked = reasons.get(line.path());
+            Supplier<List<String>> check = reasons.get(line.path());
             boolean head = line.method().equals("HEAD");
-            if (asked == null) {
+            if (check == null) {
                 return response(404, "", head);
             }
             if (!head && !line.method().equals("GET")) {
                 return response(405, "", false);
             }
-            List<String> why = asked.get();
-            return response(why.isEmpty() ? 200 : 503, why.isEmpty() ? "ok\n" : String.join("\n", why) + "\n", head);
-        } catch (HttpProblem problem) {
-            return response(problem.status(), problem.getMessage() + "\n", false);
+            List<String> failures = check.get();
+            return response(
+                    failures.isEmpty() ? 200 : 503,
+                    failures.isEmpty() ? "ok\n" : String.join("\n", failures) + "\n",
+                    head);
+        } catch (InvalidRequestException e) {
+            return response(e.status(), e.getMessage() + "\n", false);
         }
     }
 

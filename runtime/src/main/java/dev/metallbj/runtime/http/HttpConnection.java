@@ -2,7 +2,7 @@ package dev.metallbj.runtime.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.metallbj.runtime.http.OpenConnections.Standing;
+import dev.metallbj.runtime.http.OpenConnections.Phase;
 import dev.metallbj.runtime.thread.WorkThreads;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -30,53 +30,59 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client of a port: its handshake, then its requests one after the other. It has a virtual thread, which costs next to nothing while the client is
- * silent or stops half-way; requests that have arrived are answered by the port's threads.
+ * Serves one connection: the TLS handshake, and then its requests in sequence. It runs on a virtual thread, which is
+ * cheap while the client is idle or slow. Requests that have arrived are passed to the port's handler threads.
  */
 final class HttpConnection implements Runnable, OpenConnections.Connection {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-    /** For a handshake, and for a request from its first byte to its last. */
-    private static final Duration TO_ASK = Duration.ofSeconds(5);
+    /** Applies to a TLS handshake, and to a request from its first byte to its last. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-    /** From the last byte of a request to that of the answer, waiting for others included. */
-    private static final Duration TO_ANSWER = Duration.ofSeconds(20);
-
-    /** Longer than the API server keeps an idle connection (90 s): only who sends may close it, or a call is lost that was on its way. */
-    private static final Duration IDLE = Duration.ofMinutes(2);
-
-    /** For a client that is still sending when it is answered; it would lose the answer if the port closed at once (RFC 9112 section 9.6). */
-    private static final Duration TO_LEAVE = Duration.ofSeconds(2);
+    /** Runs from the end of the request to the end of the response, and includes the wait for a handler thread. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * Bytes of a body that are there before a thread of the port deals with it: all of most reviews. So clients that stop half-way hold up none of them.
+     * Longer than the API server's 90 s, so that the client closes first. Otherwise a request in flight could be lost.
      */
-    private static final int AHEAD = 32 << 10;
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
+
+    /**
+     * The time for which a client may keep sending after the response. An immediate close could lose the response (RFC
+     * 9112 section 9.6).
+     */
+    private static final Duration LINGER_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * This much of a body is read before a handler thread is used, so that a slow client does not occupy one. It covers
+     * most admission reviews.
+     */
+    private static final int PREFETCH_BYTES = 32 << 10;
 
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
 
-    private static final ScheduledExecutorService LIMITS = WorkThreads.scheduledOnDemand("http-limits");
+    private static final ScheduledExecutorService TIMER = WorkThreads.scheduledOnDemand("http-limits");
 
     /**
-     * What the connections of a port have in common.
+     * The state that all connections of a port share.
      *
-     * @param tls present = HTTPS only
-     * @param threads that call the handlers, as many as there are turns
+     * @param tls if present, the port serves only HTTPS
+     * @param threads the handler threads, one for each permit of {@code limiter}
      */
     record Port(
             Routes routes,
             Optional<ServerTls> tls,
             OpenConnections<HttpConnection> open,
-            ClientTurns turns,
+            RequestLimiter limiter,
             ExecutorService threads) {}
 
     private final Port port;
     private final Socket socket;
     private final InetAddress client;
-    private volatile Standing standing = Standing.NEW;
+    private volatile Phase phase = Phase.NEW;
     private volatile long since = System.nanoTime();
-    private Future<?> limit = CompletableFuture.completedFuture(null);
+    private Future<?> timeout = CompletableFuture.completedFuture(null);
 
     HttpConnection(Port port, Socket socket) {
         this.port = port;
@@ -90,8 +96,8 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
     }
 
     @Override
-    public Standing standing() {
-        return standing;
+    public Phase phase() {
+        return phase;
     }
 
     @Override
@@ -100,45 +106,45 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
     }
 
     @Override
-    public void cut() {
+    public void close() {
         try {
             socket.close();
-        } catch (IOException gone) {
-            LOG.atTrace().setCause(gone).log("a connection was closed already");
+        } catch (IOException e) {
+            LOG.atTrace().setCause(e).log("a connection was closed already");
         }
     }
 
     @Override
     public void run() {
-        limit(TO_ASK);
+        setTimeout(READ_TIMEOUT);
         try {
-            // An answer must not wait for the client's delayed acknowledgement.
+            // A response must not wait for the client's delayed ACK.
             socket.setTcpNoDelay(true);
             if (port.tls().isPresent()) {
                 serveEncrypted(port.tls().get());
             } else {
                 serve(socket);
             }
-        } catch (IOException gone) {
-            LOG.atTrace().setCause(gone).log("a client is gone, or was cut off");
-        } catch (InterruptedException impossible) {
+        } catch (IOException e) {
+            LOG.atTrace().setCause(e).log("a client is gone, or was cut off");
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            cut();
-            limit.cancel(false);
+            close();
+            timeout.cancel(false);
             port.open().remove(this);
         }
     }
 
     private void serveEncrypted(ServerTls tls) throws IOException, InterruptedException {
-        // Who says nothing costs no state of TLS.
+        // Wait for the first byte, so that an idle client costs no TLS state.
         int first = socket.getInputStream().read();
         if (first < 0) {
             return;
         }
         try (SSLSocket secure = tls.accept(socket, new ByteArrayInputStream(new byte[] {(byte) first}))) {
             secure.startHandshake();
-            limit(IDLE);
+            setTimeout(IDLE_TIMEOUT);
             serve(secure);
         }
     }
@@ -146,58 +152,58 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
     private void serve(Socket stream) throws IOException, InterruptedException {
         InputStream in = new BufferedInputStream(stream.getInputStream(), 2 << 10);
         OutputStream out = new BufferedOutputStream(stream.getOutputStream(), 4 << 10);
-        boolean again = true;
-        while (again) {
+        boolean keepAlive = true;
+        while (keepAlive) {
             int first = in.read();
             while (first == '\r' || first == '\n') {
-                first = in.read(); // what some clients send after a body (RFC 9112 section 2.2)
+                first = in.read(); // some clients send this after a body (RFC 9112 section 2.2)
             }
             if (first < 0) {
                 return;
             }
-            limit(TO_ASK);
+            setTimeout(READ_TIMEOUT);
             try {
-                again = answer(first, in, out);
-            } catch (HttpProblem problem) {
-                refuse(problem, out);
-                again = false;
+                keepAlive = serveRequest(first, in, out);
+            } catch (InvalidRequestException e) {
+                reject(e, out);
+                keepAlive = false;
             }
             out.flush();
-            enter(Standing.KNOWN);
-            limit(IDLE);
+            enter(Phase.IDLE);
+            setTimeout(IDLE_TIMEOUT);
         }
-        limit(TO_LEAVE);
+        setTimeout(LINGER_TIMEOUT);
         stream.shutdownOutput();
         byte[] dropped = new byte[4 << 10];
         while (in.read(dropped) >= 0) {
-            // Until the client has read the answer and closes.
+            // Discard input until the client has read the response and disconnects.
         }
     }
 
-    /** Returns whether the connection can go on. */
-    private boolean answer(int first, InputStream in, OutputStream out) throws IOException, InterruptedException {
+    /** Handles one request, and returns whether the connection can be reused. */
+    private boolean serveRequest(int first, InputStream in, OutputStream out) throws IOException, InterruptedException {
         RequestHead head = RequestHead.read(first, in);
         if (head.length() == 0) {
-            limit(TO_ANSWER);
+            setTimeout(RESPONSE_TIMEOUT);
         }
         if (head.waitsToContinue()) {
             out.write(CONTINUE);
             out.flush();
         }
-        RequestBody body = new RequestBody(in, head.length(), () -> limit(TO_ANSWER));
-        byte[] ahead = body.readNBytes(AHEAD);
-        InputStream whole = new ByteArrayInputStream(ahead);
+        RequestBody body = new RequestBody(in, head.length(), () -> setTimeout(RESPONSE_TIMEOUT));
+        byte[] prefetched = body.readNBytes(PREFETCH_BYTES);
+        InputStream whole = new ByteArrayInputStream(prefetched);
         Exchange exchange =
                 new Exchange(socket, head, body, body.isEnded() ? whole : new SequenceInputStream(whole, body), out);
-        enter(Standing.ANSWERED);
-        port.turns().take(client);
+        enter(Phase.ACTIVE);
+        port.limiter().acquire(client);
         try {
             if (socket.isClosed()) {
                 throw new SocketException("connection closed to make room for other clients");
             }
             handle(exchange);
         } finally {
-            port.turns().giveBack(client);
+            port.limiter().release(client);
         }
         return exchange.keepsConnection();
     }
@@ -210,24 +216,24 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
                         return exchange;
                     })
                     .get();
-        } catch (RejectedExecutionException closing) {
-            throw new IOException("the port is closed", closing);
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof HttpProblem problem && exchange.getResponseCode() < 0) {
+        } catch (RejectedExecutionException e) {
+            throw new IOException("the port is closed", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof InvalidRequestException problem && exchange.getResponseCode() < 0) {
                 throw problem;
             }
-            if (failed.getCause() instanceof IOException gone) {
+            if (e.getCause() instanceof IOException gone) {
                 throw new IOException(gone);
             }
             LOG.atError()
                     .addKeyValue("path", exchange.path())
-                    .setCause(failed.getCause())
+                    .setCause(e.getCause())
                     .log("cannot respond to a request");
-            throw new IOException(failed);
+            throw new IOException(e);
         }
     }
 
-    private static void refuse(HttpProblem problem, OutputStream out) throws IOException {
+    private static void reject(InvalidRequestException problem, OutputStream out) throws IOException {
         byte[] body = (problem.getMessage() + "\n").getBytes(UTF_8);
         out.write(ResponseHead.of(
                 problem.status(),
@@ -238,14 +244,14 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
         out.write(body);
     }
 
-    private void enter(Standing next) {
+    private void enter(Phase next) {
         since = System.nanoTime();
-        standing = next;
+        phase = next;
     }
 
-    /** Cuts the client off when it takes longer than this, counted from now. */
-    private void limit(Duration time) {
-        limit.cancel(false);
-        limit = LIMITS.schedule(this::cut, time.toMillis(), TimeUnit.MILLISECONDS);
+    /** Replaces the current timeout. When it expires, the connection is closed. */
+    private void setTimeout(Duration time) {
+        timeout.cancel(false);
+        timeout = TIMER.schedule(this::close, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -12,23 +12,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open port that keeps its connections, because their handshakes are dear. Nobody can keep others from being answered: neither by connections
- * ({@link OpenConnections}) nor by requests ({@link ClientTurns}).
+ * Accepts the connections of one port, and keeps them open because TLS handshakes are expensive. No client can lock
+ * others out, either with connections ({@link OpenConnections}) or with requests ({@link RequestLimiter}).
  */
 final class HttpListener implements HttpPort.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
-    /** A program that has used up its part of the CPU accepts nobody for most of 100 ms; who finds no room then tries again after a second. */
+    /**
+     * A CPU-throttled process accepts nothing for up to 100 ms, and a client that finds the queue full waits for 1 s.
+     */
     static final int BACKLOG = 1024;
 
-    /** An encrypted one takes about 30 KB of heap. */
-    private static final int CONNECTIONS = 100;
+    /** A TLS connection takes about 30 KB of heap. */
+    private static final int MAX_CONNECTIONS = 100;
 
-    /** A review may take 3 MB of heap. */
-    private static final int ANSWERED_AT_ONCE = 4;
+    /** An admission review can take 3 MB of heap. */
+    private static final int MAX_CONCURRENT_REQUESTS = 4;
 
-    private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
 
     private final ServerSocket socket;
     private final ExecutorService threads;
@@ -36,16 +38,20 @@ final class HttpListener implements HttpPort.Listener {
     private final Thread accepting = Thread.ofVirtual().unstarted(this::accept);
 
     /**
-     * Opens it; it answers from {@link #start} on.
+     * Binds the port. Connections are accepted after {@link #start}.
      *
-     * @param name of its threads
-     * @param tls present = HTTPS only
+     * @param name the name of the handler threads
+     * @param tls if present, the port serves only HTTPS
      */
     HttpListener(String name, InetSocketAddress address, Routes routes, Optional<ServerTls> tls) throws IOException {
         this.socket = new ServerSocket();
-        this.threads = WorkThreads.onDemand(name, ANSWERED_AT_ONCE);
+        this.threads = WorkThreads.onDemand(name, MAX_CONCURRENT_REQUESTS);
         this.port = new HttpConnection.Port(
-                routes, tls, new OpenConnections<>(CONNECTIONS), new ClientTurns(ANSWERED_AT_ONCE), threads);
+                routes,
+                tls,
+                new OpenConnections<>(MAX_CONNECTIONS),
+                new RequestLimiter(MAX_CONCURRENT_REQUESTS),
+                threads);
         socket.bind(address, BACKLOG);
     }
 
@@ -57,9 +63,9 @@ final class HttpListener implements HttpPort.Listener {
         while (!socket.isClosed()) {
             try {
                 serve(socket.accept());
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 if (!socket.isClosed()) {
-                    LOG.atDebug().setCause(failed).log("a connection could not be accepted");
+                    LOG.atDebug().setCause(e).log("a connection could not be accepted");
                     pause();
                 }
             }
@@ -72,15 +78,15 @@ final class HttpListener implements HttpPort.Listener {
             Thread.ofVirtual().start(connection);
         }
         if (socket.isClosed()) {
-            connection.cut();
+            connection.close();
         }
     }
 
-    /** Without it, a process that has no file left to open would try again all the time. */
+    /** Without a pause, a process that has run out of file descriptors would spin. */
     private static void pause() {
         try {
-            Thread.sleep(AFTER_FAILURE);
-        } catch (InterruptedException impossible) {
+            Thread.sleep(ACCEPT_RETRY_DELAY);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -94,14 +100,14 @@ final class HttpListener implements HttpPort.Listener {
     public void close() {
         try {
             socket.close();
-            // The system gives the port back only when nobody waits for clients any more.
+            // The kernel releases the port only when no thread is blocked in accept().
             accepting.join();
-        } catch (IOException already) {
-            LOG.atTrace().setCause(already).log("a port was closed already");
-        } catch (InterruptedException hurried) {
+        } catch (IOException e) {
+            LOG.atTrace().setCause(e).log("a port was closed already");
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        port.open().cutAll();
+        port.open().closeAll();
         threads.shutdownNow();
     }
 }

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One TCP port that answers HTTP or HTTPS; or none, when it is switched off. Any thread. */
+/** A TCP port that serves HTTP or HTTPS, or a port that is disabled. Thread-safe. */
 public final class HttpPort implements AutoCloseable {
 
-    /** What listens. */
+    /** The server behind a port. */
     interface Listener {
 
         int port();
@@ -23,9 +23,9 @@ public final class HttpPort implements AutoCloseable {
         void close();
     }
 
-    private static final List<String> READING = List.of("GET", "HEAD");
+    private static final List<String> READ_METHODS = List.of("GET", "HEAD");
 
-    /** Where {@code kubectl port-forward} ends, in Pods of every family. */
+    /** {@code kubectl port-forward} connects to this address, regardless of the Pod's IP family. */
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
     private final Optional<Listener> listener;
@@ -38,45 +38,45 @@ public final class HttpPort implements AutoCloseable {
         this.listener = Optional.empty();
     }
 
-    /** A port that is switched off. */
+    /** Returns a disabled port. */
     public static HttpPort off() {
         return new HttpPort();
     }
 
     /**
-     * Opens a port that others read from, on all addresses, and starts answering GET and HEAD.
+     * Serves GET and HEAD on all addresses.
      *
-     * @param flag the flag that gave the port, for the error
-     * @param port 0 lets the system choose, which only tests want
-     * @param handlers by path, which has to match exactly; up to four calls run at once
-     * @param tls present = HTTPS only
-     * @throws StartupException when the port cannot be had
+     * @param flag the flag that set the port, for error messages
+     * @param port the port number; tests use 0 to get a free one
+     * @param handlers by exact path; up to four calls run at once
+     * @param tls if present, the port serves only HTTPS
+     * @throws StartupException if the port cannot be opened
      */
     static HttpPort open(Flag<Integer> flag, int port, Map<String, HttpHandler> handlers, Optional<ServerTls> tls)
             throws StartupException {
-        return open(flag, new InetSocketAddress(port), new Routes(handlers, READING), tls);
+        return open(flag, new InetSocketAddress(port), new Routes(handlers, READ_METHODS), tls);
     }
 
     /**
-     * Opens a port that only programs of the same Pod reach, and who may forward to it; starts answering GET and HEAD without TLS.
+     * Serves GET and HEAD without TLS on loopback, which is reachable only from the Pod and by port forwarding.
      *
-     * @param flag the flag that gave the port, for the error
-     * @param port 0 lets the system choose, which only tests want
+     * @param flag the flag that set the port, for error messages
+     * @param port the port number; tests use 0 to get a free one
      * @param handlers by path; up to three calls run at once
-     * @throws StartupException when the port cannot be had
+     * @throws StartupException if the port cannot be opened
      */
     public static HttpPort openOnLoopback(
             Flag<Integer> flag, int port, Function<String, Optional<HttpHandler>> handlers) throws StartupException {
-        return open(flag, new InetSocketAddress(LOOPBACK, port), new Routes(handlers, READING), Optional.empty());
+        return open(flag, new InetSocketAddress(LOOPBACK, port), new Routes(handlers, READ_METHODS), Optional.empty());
     }
 
     /**
-     * Opens an HTTPS port that others call, on all addresses, and starts answering POST.
+     * Serves POST over HTTPS on all addresses.
      *
-     * @param flag the flag that gave the port, for the error
-     * @param port 0 lets the system choose, which only tests want
-     * @param handlers by path, which has to match exactly; up to four calls run at once, up to three of one client
-     * @throws StartupException when the port cannot be had
+     * @param flag the flag that set the port, for error messages
+     * @param port the port number; tests use 0 to get a free one
+     * @param handlers by exact path; up to four calls run at once, and up to three for one client
+     * @throws StartupException if the port cannot be opened
      */
     public static HttpPort openForPosts(Flag<Integer> flag, int port, Map<String, HttpHandler> handlers, ServerTls tls)
             throws StartupException {
@@ -89,12 +89,12 @@ public final class HttpPort implements AutoCloseable {
             HttpListener listener = new HttpListener(flag.name(), address, routes, tls);
             listener.start();
             return new HttpPort(listener);
-        } catch (IOException failed) {
-            throw cannotListen(flag, address.getPort(), failed);
+        } catch (IOException e) {
+            throw cannotListen(flag, address.getPort(), e);
         }
     }
 
-    /** The error for a port that cannot be had. */
+    /** Returns the error for a port that cannot be opened. */
     static StartupException cannotListen(Flag<Integer> flag, int port, IOException failed) {
         String remedy = failed instanceof BindException ? "; use a free port" : "";
         return new StartupException(
@@ -102,12 +102,12 @@ public final class HttpPort implements AutoCloseable {
                 failed);
     }
 
-    /** The TCP port listened on; 0 when switched off. */
+    /** Returns the port number, or 0 if the port is disabled. */
     public int port() {
         return listener.map(Listener::port).orElse(0);
     }
 
-    /** Closes the port and every connection at once. */
+    /** Closes the port and all of its connections immediately. */
     @Override
     public void close() {
         listener.ifPresent(Listener::close);

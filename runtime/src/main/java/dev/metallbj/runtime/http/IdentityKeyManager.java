@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers whatever identity a source has at each handshake; without one the handshake is refused. A handshake that has begun keeps the pair it
- * began with, so a change breaks none. Any thread.
+ * Provides the source's current certificate for each handshake, which fails if there is none. A handshake in progress
+ * keeps its key pair, so a rotation does not break it. Thread-safe.
  */
 final class IdentityKeyManager extends X509ExtendedKeyManager {
 
@@ -33,16 +33,16 @@ final class IdentityKeyManager extends X509ExtendedKeyManager {
 
     private static boolean fits(String keyType, PrivateKey key) {
         String algorithm = key.getAlgorithm();
-        // EdDSA keys go by their curve's name in TLS.
+        // TLS names EdDSA keys after their curve.
         return keyType.startsWith(algorithm)
                 || (algorithm.equals("EdDSA") && keyType.startsWith("Ed"))
                 || (algorithm.equals("RSA") && keyType.startsWith("RSASSA"));
     }
 
     private synchronized String name(TlsIdentity identity) {
-        for (Named one : known) {
-            if (one.identity().equals(identity)) {
-                return one.alias();
+        for (Named named : known) {
+            if (named.identity().equals(identity)) {
+                return named.alias();
             }
         }
         int number = known.isEmpty() ? 1 : known.getFirst().number() + 1;
@@ -52,9 +52,9 @@ final class IdentityKeyManager extends X509ExtendedKeyManager {
     }
 
     private @Nullable TlsIdentity find(String alias) {
-        for (Named one : known) {
-            if (one.alias().equals(alias)) {
-                return one.identity();
+        for (Named named : known) {
+            if (named.alias().equals(alias)) {
+                return named.identity();
             }
         }
         return null;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * {@code /metrics}: plain HTTP for everybody, as users' scrapers expect it; or, when that or a certificate folder is given, HTTPS for those with a
- * token that may.
+ * Serves {@code /metrics}. By default it uses plain HTTP without authentication, as existing scrape configurations
+ * expect. With {@code --metrics-secure} or a certificate directory, it uses HTTPS and requires an authorized token.
  */
 public final class MetricsHttp {
 
@@ -29,11 +29,11 @@ public final class MetricsHttp {
     private MetricsHttp() {}
 
     /**
-     * Opens the port of {@code --port}; 0 switches it off.
+     * Listens on {@code --port}, unless that is 0.
      *
-     * @param access who may scrape over HTTPS; asked for only when it is used
-     * @throws UsageException when a {@code --tls-...} flag names something that does not exist, also where HTTPS is not used
-     * @throws StartupException when the port cannot be had or the certificate cannot be read
+     * @param access authorizes scrapes; it is created only for HTTPS
+     * @throws UsageException if a {@code --tls-...} flag has an unknown value, even without HTTPS
+     * @throws StartupException if the port cannot be opened or the certificate cannot be read
      */
     public static HttpPort start(Arguments arguments, Metrics metrics, Supplier<Access> access)
             throws UsageException, StartupException {
@@ -47,23 +47,23 @@ public final class MetricsHttp {
     }
 
     private static Optional<ServerTls> tls(Arguments arguments, TlsSettings settings) throws StartupException {
-        String folder = arguments.get(CommonFlags.METRICS_CERT_DIR);
+        String directory = arguments.get(CommonFlags.METRICS_CERT_DIR);
         if (!arguments.get(CommonFlags.METRICS_SECURE)) {
-            return folder.isEmpty() ? Optional.empty() : Optional.of(ServerTls.of(Path.of(folder), settings));
+            return directory.isEmpty() ? Optional.empty() : Optional.of(ServerTls.of(Path.of(directory), settings));
         }
-        // Whoever asks for HTTPS in any case wants no program that stands still for want of a file.
-        Supplier<Optional<TlsIdentity>> own = new OwnCertificate();
-        return Optional.of(
-                ServerTls.of(folder.isEmpty() ? own : new CertificateFolder(Path.of(folder), own), settings));
+        // With --metrics-secure, a missing certificate must not prevent the start.
+        Supplier<Optional<TlsIdentity>> selfSigned = new SelfSignedCertificate();
+        return Optional.of(ServerTls.of(
+                directory.isEmpty() ? selfSigned : new CertificateDirectory(Path.of(directory), selfSigned), settings));
     }
 
-    /** Plain HTTP. */
+    /** Serves plain HTTP. */
     static HttpPort open(int port, Metrics metrics) throws StartupException {
         Map<String, HttpHandler> handlers = Map.of(PATH, exchange -> scrape(exchange, metrics));
         return HttpPort.open(CommonFlags.PORT, port, handlers, Optional.empty());
     }
 
-    /** HTTPS. */
+    /** Serves HTTPS. */
     static HttpPort open(int port, Metrics metrics, ServerTls tls, Access access) throws StartupException {
         Map<String, HttpHandler> handlers = Map.of(PATH, exchange -> scrapeIfAllowed(exchange, metrics, access));
         return HttpPort.open(CommonFlags.PORT, port, handlers, Optional.of(tls));
@@ -72,11 +72,11 @@ public final class MetricsHttp {
     private static void scrapeIfAllowed(HttpExchange exchange, Metrics metrics, Access access) throws IOException {
         switch (access.decide(token(exchange))) {
             case Decision.Allowed _ -> scrape(exchange, metrics);
-            case Decision.Refused refused -> refuse(exchange, refused);
+            case Decision.Refused refused -> deny(exchange, refused);
         }
     }
 
-    /** RFC 6750 section 2.1; the scheme's name in any case (RFC 9110 section 11.1). */
+    /** Reads a bearer token (RFC 6750 section 2.1). The scheme is case-insensitive (RFC 9110 section 11.1). */
     private static Optional<String> token(HttpExchange exchange) {
         return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
                 .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
@@ -84,7 +84,7 @@ public final class MetricsHttp {
                 .filter(token -> !token.isEmpty());
     }
 
-    private static void refuse(HttpExchange exchange, Decision.Refused refused) throws IOException {
+    private static void deny(HttpExchange exchange, Decision.Refused refused) throws IOException {
         byte[] body = (refused.message() + "\n").getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         if (refused.status() == 401) {
@@ -100,7 +100,7 @@ public final class MetricsHttp {
     private static void scrape(HttpExchange exchange, Metrics metrics) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", Metrics.CONTENT_TYPE);
         boolean head = exchange.getRequestMethod().equals("HEAD");
-        // Length 0 means chunks: ten thousand series are a megabyte, which is never held at once.
+        // Length 0 selects chunked encoding, so that the megabyte for 10,000 series is never held in memory.
         exchange.sendResponseHeaders(200, head ? -1 : 0);
         if (!head) {
             metrics.writeTo(exchange.getResponseBody());

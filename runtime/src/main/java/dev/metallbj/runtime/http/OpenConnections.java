@@ -11,81 +11,83 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The open connections of one port, of which there can only be so many. When there is one too many, the client with the most of them loses one, so that
- * nobody can keep others out. Thread-safe.
+ * Limits the open connections of one port. At the limit, the client with the most connections loses one, so that no
+ * client can lock others out. Thread-safe.
  */
 final class OpenConnections<C extends OpenConnections.Connection> {
 
-    /** How much is lost with a connection, least first. */
-    enum Standing {
-        /** Has not asked for anything yet. */
+    /** The phases of a connection, in the order in which connections are evicted. */
+    enum Phase {
+        /** The client has not sent a request yet. */
         NEW,
-        /** Had answers, and is kept for the next question. */
-        KNOWN,
-        /** Has asked, and is being answered. */
-        ANSWERED
+        /** The connection is kept alive for the next request. */
+        IDLE,
+        /** A request is being handled. */
+        ACTIVE
     }
 
-    /** One client's. */
+    /** A connection that can be evicted. */
     interface Connection {
 
         InetAddress client();
 
-        Standing standing();
+        Phase phase();
 
-        /** Since when it has this standing, in monotonic nanoseconds. */
+        /** Returns when the current phase began, in {@link System#nanoTime}. */
         long since();
 
-        /** Ends it at once; any thread. */
-        void cut();
+        /** Closes the connection immediately. Thread-safe. */
+        void close();
     }
 
-    private final int most;
+    private final int limit;
     private final Set<C> open = new LinkedHashSet<>();
 
-    OpenConnections(int most) {
-        this.most = most;
+    OpenConnections(int limit) {
+        this.limit = limit;
     }
 
     /**
-     * Adds one, for which another may have to go.
+     * Adds a connection, and evicts another one if necessary.
      *
-     * @return false when it was cut itself: all that its client has are being answered, and nobody has more
+     * @return false if the new connection itself was closed, because its client has the most connections and all of
+     *     them are active
      */
     boolean add(C connection) {
-        Optional<C> loser = place(connection);
-        loser.ifPresent(Connection::cut);
-        return loser.filter(connection::equals).isEmpty();
+        Optional<C> victim = place(connection);
+        victim.ifPresent(Connection::close);
+        return victim.filter(connection::equals).isEmpty();
     }
 
     private synchronized Optional<C> place(C connection) {
-        Optional<C> loser = open.size() < most ? Optional.empty() : loser(connection);
-        loser.ifPresent(open::remove);
-        if (loser.filter(connection::equals).isEmpty()) {
+        Optional<C> victim = open.size() < limit ? Optional.empty() : victim(connection);
+        victim.ifPresent(open::remove);
+        if (victim.filter(connection::equals).isEmpty()) {
             open.add(connection);
         }
-        return loser;
+        return victim;
     }
 
-    private Optional<C> loser(C newcomer) {
+    private Optional<C> victim(C newcomer) {
         Map<InetAddress, Integer> counts = new HashMap<>();
-        open.forEach(one -> counts.merge(one.client(), 1, Integer::sum));
+        open.forEach(existing -> counts.merge(existing.client(), 1, Integer::sum));
         int own = counts.getOrDefault(newcomer.client(), 0);
         Map.Entry<InetAddress, Integer> greatest =
                 counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
         if (own < greatest.getValue()) {
-            return first(greatest.getKey(), Standing.ANSWERED);
+            return cheapest(greatest.getKey(), Phase.ACTIVE);
         }
-        return first(newcomer.client(), Standing.KNOWN).or(() -> Optional.of(newcomer));
+        return cheapest(newcomer.client(), Phase.IDLE).or(() -> Optional.of(newcomer));
     }
 
-    /** Whose loss is the least of a client's. */
-    private Optional<C> first(InetAddress client, Standing atMost) {
+    /** Returns the client's connection that is cheapest to lose. */
+    private Optional<C> cheapest(InetAddress client, Phase atMost) {
         long now = System.nanoTime();
         return open.stream()
-                .filter(one -> one.client().equals(client) && one.standing().compareTo(atMost) <= 0)
-                .min(Comparator.<C, Standing>comparing(Connection::standing)
-                        .thenComparingLong(one -> one.since() - now));
+                .filter(existing ->
+                        existing.client().equals(client) && existing.phase().compareTo(atMost) <= 0)
+                .min(Comparator.<C, Phase>comparing(Connection::phase)
+                        .thenComparingLong(existing -> existing.since() - now));
     }
 
     synchronized void remove(C connection) {
@@ -96,13 +98,13 @@ final class OpenConnections<C extends OpenConnections.Connection> {
         return open.size();
     }
 
-    /** Ends all of them. */
-    void cutAll() {
+    /** Closes all connections. */
+    void closeAll() {
         List<C> all;
         synchronized (this) {
             all = new ArrayList<>(open);
             open.clear();
         }
-        all.forEach(Connection::cut);
+        all.forEach(Connection::close);
     }
 }

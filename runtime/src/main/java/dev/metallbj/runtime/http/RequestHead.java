@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * All of a request before its body (RFC 9112 sections 2 to 6).
+ * The request line and the headers of a request (RFC 9112 sections 2 to 6).
  *
- * @param length of the body in bytes; -1 when it comes in chunks
+ * @param length the length of the body in bytes, or -1 if it is chunked
  */
 record RequestHead(RequestLine line, Headers headers, long length) {
 
-    /** Bytes. A token of a large organization's has ten thousand. */
-    private static final int LIMIT = 32 << 10;
+    /** A bearer token with many groups can have 10,000 bytes. */
+    private static final int MAX_BYTES = 32 << 10;
 
     /** RFC 9110 section 5.6.2. */
     private static final Pattern TOKEN = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
@@ -24,14 +24,14 @@ record RequestHead(RequestLine line, Headers headers, long length) {
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
 
     /**
-     * Reads one, and nothing of the body.
+     * Reads the request line and the headers, and nothing of the body.
      *
-     * @param first byte of it, which was read already
-     * @throws HttpProblem when it is malformed or too long
-     * @throws IOException when the client is gone
+     * @param first the first byte, which the caller has already read
+     * @throws InvalidRequestException if the request is malformed or too long
+     * @throws IOException if the client has disconnected
      */
     static RequestHead read(int first, InputStream in) throws IOException {
-        Lines lines = new Lines(in, LIMIT);
+        Lines lines = new Lines(in, MAX_BYTES);
         RequestLine start = RequestLine.parse(lines.next(first));
         Headers headers = new Headers();
         for (String field = lines.next(); !field.isEmpty(); field = lines.next()) {
@@ -39,55 +39,55 @@ record RequestHead(RequestLine line, Headers headers, long length) {
             if (colon < 0
                     || field.indexOf('\r') >= 0
                     || !TOKEN.matcher(field.substring(0, colon)).matches()) {
-                throw new HttpProblem(400, "malformed header: expected NAME: VALUE");
+                throw new InvalidRequestException(400, "malformed header: expected NAME: VALUE");
             }
             headers.add(field.substring(0, colon), field.substring(colon + 1).strip());
         }
         return new RequestHead(start, headers, length(headers));
     }
 
-    private static long length(Headers headers) throws HttpProblem {
+    private static long length(Headers headers) throws InvalidRequestException {
         List<String> encodings = headers.getOrDefault("Transfer-Encoding", List.of());
         List<String> lengths = headers.getOrDefault("Content-Length", List.of());
         if (encodings.isEmpty() && lengths.isEmpty()) {
             return 0;
         }
         if (encodings.size() + lengths.size() > 1) {
-            throw new HttpProblem(400, "send one Content-Length or one Transfer-Encoding");
+            throw new InvalidRequestException(400, "send one Content-Length or one Transfer-Encoding");
         }
         if (lengths.isEmpty()) {
             if (!encodings.getFirst().equalsIgnoreCase("chunked")) {
-                throw new HttpProblem(501, "send Transfer-Encoding: chunked, or a Content-Length");
+                throw new InvalidRequestException(501, "send Transfer-Encoding: chunked, or a Content-Length");
             }
             return -1;
         }
         if (!LENGTH.matcher(lengths.getFirst()).matches()) {
-            throw new HttpProblem(400, "malformed Content-Length: expected a number of bytes");
+            throw new InvalidRequestException(400, "malformed Content-Length: expected a number of bytes");
         }
         return Long.parseLong(lengths.getFirst());
     }
 
-    /** Whether the client wants to go on with this connection. */
+    /** Returns whether the client wants to reuse the connection. */
     boolean keepsConnection() {
         return line.persistent()
                 && headers.getOrDefault("Connection", List.of()).stream()
                         .noneMatch(value -> value.toLowerCase(Locale.ROOT).contains("close"));
     }
 
-    /** Whether the client sends the body only when it is asked to (RFC 9110 section 10.1.1). */
+    /** Returns whether the client waits for 100 Continue before it sends the body (RFC 9110 section 10.1.1). */
     boolean waitsToContinue() {
         return length != 0 && "100-continue".equalsIgnoreCase(headers.getFirst("Expect"));
     }
 
-    /** Lines of a limited length altogether. */
+    /** Reads lines up to a total number of bytes. */
     static final class Lines {
 
         private final InputStream in;
-        private int left;
+        private int remaining;
 
-        Lines(InputStream in, int most) {
+        Lines(InputStream in, int maxBytes) {
             this.in = in;
-            this.left = most;
+            this.remaining = maxBytes;
         }
 
         String next() throws IOException {
@@ -100,8 +100,9 @@ record RequestHead(RequestLine line, Headers headers, long length) {
                 if (next < 0) {
                     throw new EOFException("the client disconnected in the middle of a request");
                 }
-                if (--left < 0) {
-                    throw new HttpProblem(431, "the headers must be less than " + (LIMIT >> 10) + " KiB in total");
+                if (--remaining < 0) {
+                    throw new InvalidRequestException(
+                            431, "the headers must be less than " + (MAX_BYTES >> 10) + " KiB in total");
                 }
                 line.append((char) next);
             }

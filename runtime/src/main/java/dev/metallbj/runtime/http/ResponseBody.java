@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** The body of one response; the stream below stays open. One thread at a time. */
+/** Writes a response body. Closing it leaves the connection's stream open. Not thread-safe. */
 final class ResponseBody extends OutputStream {
 
-    /** How its end is known (RFC 9112 section 6). */
+    /** How the client finds the end of the body (RFC 9112 section 6). */
     enum Framing {
         LENGTH,
         CHUNKS,
@@ -20,29 +20,29 @@ final class ResponseBody extends OutputStream {
 
     private final OutputStream out;
     private final Framing framing;
-    private long left;
+    private long remaining;
     private boolean closed;
 
-    /** @param length in bytes; counts only where it is the framing */
+    /** @param length the length in bytes, which applies only to {@link Framing#LENGTH} */
     ResponseBody(OutputStream out, Framing framing, long length) {
         this.out = out;
         this.framing = framing;
-        this.left = framing == Framing.LENGTH ? length : 0;
+        this.remaining = framing == Framing.LENGTH ? length : 0;
     }
 
-    /** Whether the client has got all that it was told of. */
+    /** Returns whether the whole body has been written. */
     boolean isComplete() {
-        return closed && left == 0;
+        return closed && remaining == 0;
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
     public void write(byte[] source, int offset, int length) throws IOException {
-        if (closed || framing == Framing.LENGTH && length > left) {
+        if (closed || framing == Framing.LENGTH && length > remaining) {
             throw new IOException("the response is longer than its declared length");
         }
         if (length == 0) {
@@ -56,7 +56,7 @@ final class ResponseBody extends OutputStream {
         if (framing == Framing.CHUNKS) {
             out.write(END_OF_LINE);
         } else if (framing == Framing.LENGTH) {
-            left -= length;
+            remaining -= length;
         }
     }
 

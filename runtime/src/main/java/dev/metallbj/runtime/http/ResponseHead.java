@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The text of a response before its body (RFC 9112 section 4). */
+/** Formats the status line and the headers of a response (RFC 9112 section 4). */
 final class ResponseHead {
 
     /** RFC 9110 section 5.6.7. */
@@ -21,7 +21,7 @@ final class ResponseHead {
 
     private ResponseHead() {}
 
-    /** Status line, these headers, the date, and the empty line. */
+    /** Returns the status line, a {@code Date} header, the given headers and the closing empty line. */
     static byte[] of(int status, Map<String, List<String>> headers) {
         StringBuilder text = new StringBuilder(256)
                 .append("HTTP/1.1 ")
@@ -36,7 +36,7 @@ final class ResponseHead {
         return text.append("\r\n").toString().getBytes(ISO_8859_1);
     }
 
-    /** Writing it is the dearest part of a short answer, and a crowd comes within one second. */
+    /** Caches the date for one second, because formatting it is the most expensive part of a short response. */
     private static String date(long second) {
         Stamp stamp = lastStamp;
         if (stamp.second() != second) {
@@ -48,7 +48,7 @@ final class ResponseHead {
 
     private record Stamp(long second, String text) {}
 
-    /** Prometheus shows it to its users. */
+    /** Returns the reason phrase, which Prometheus shows in scrape errors. */
     private static String phrase(int status) {
         return switch (status) {
             case 200 -> "OK";

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a port answers.
+ * The paths and methods that a port serves.
  *
- * @param handlers by path; empty where nothing is
- * @param methods that are let through, in the order of the header Allow
+ * @param handlers returns the handler for a path, if there is one
+ * @param methods the allowed methods, in the order of the {@code Allow} header
  */
 record Routes(Function<String, Optional<HttpHandler>> handlers, List<String> methods) {
 
-    /** @param handlers by path, which has to match exactly */
+    /** @param handlers by exact path */
     Routes(Map<String, HttpHandler> handlers, List<String> methods) {
         this(path -> Optional.ofNullable(handlers.get(path)), methods);
     }
 
-    /** Answers; a handler that fails leaves the response unfinished, so that nobody takes it for whole. */
+    /** Handles a request. If the handler fails, the response stays unfinished, so that the client notices. */
     void handle(Exchange exchange) throws IOException {
         Optional<HttpHandler> handler = handlers.apply(exchange.path());
         if (handler.isEmpty()) {

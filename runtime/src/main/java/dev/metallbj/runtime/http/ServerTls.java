@@ -12,7 +12,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** The server's side of TLS for one port: an identity that may change while the port is open, and the settings of the flags. */
+/** The TLS configuration of one port. Its certificate can change while the port is open. Thread-safe. */
 public final class ServerTls {
 
     private final SSLContext context;
@@ -24,41 +24,41 @@ public final class ServerTls {
     }
 
     /**
-     * With the certificate in a folder, which is read now and again whenever it changes.
+     * Uses the certificate in a directory, and reloads it when it changes.
      *
-     * @param folder with {@code tls.crt} and {@code tls.key}, PEM, as Kubernetes mounts a Secret of type kubernetes.io/tls
-     * @throws StartupException naming the file and what is wrong with it
+     * @param directory contains {@code tls.crt} and {@code tls.key} in PEM format, like a mounted TLS Secret
+     * @throws StartupException if a file is missing or invalid
      */
-    public static ServerTls of(Path folder, TlsSettings settings) throws StartupException {
+    public static ServerTls of(Path directory, TlsSettings settings) throws StartupException {
         try {
-            return of(new CertificateFolder(folder), settings);
-        } catch (IOException | GeneralSecurityException unusable) {
-            throw new StartupException("no certificate in " + folder + ": " + unusable.getMessage(), unusable);
+            return of(new CertificateDirectory(directory), settings);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new StartupException("no certificate in " + directory + ": " + e.getMessage(), e);
         }
     }
 
     /**
-     * With whatever identity a source has at the time of each handshake.
+     * Uses the certificate that {@code source} provides at each handshake.
      *
-     * @param source any thread asks; empty = the handshake fails
+     * @param source is called from any thread; if it returns empty, the handshake fails
      */
     public static ServerTls of(Supplier<Optional<TlsIdentity>> source, TlsSettings settings) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {new IdentityKeyManager(source)}, null, null);
             return new ServerTls(context, settings);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no TLS", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
         }
     }
 
     /**
-     * Goes on with a connection; the handshake is still to come.
+     * Wraps an accepted connection, without starting the handshake.
      *
-     * @param begin what was read of it already
+     * @param consumed the bytes that have already been read from it
      */
-    SSLSocket accept(Socket connection, InputStream begin) throws IOException {
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connection, begin, true);
+    SSLSocket accept(Socket connection, InputStream consumed) throws IOException {
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connection, consumed, true);
         socket.setUseClientMode(false);
         socket.setSSLParameters(settings.parameters());
         return socket;

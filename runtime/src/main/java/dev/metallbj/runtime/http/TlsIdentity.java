@@ -15,10 +15,10 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A certificate chain with its key. Immutable.
+ * A certificate chain and its private key. Immutable.
  *
- * @param chain the own certificate first
- * @param key of the own certificate
+ * @param chain the chain, starting with the leaf certificate
+ * @param key the leaf certificate's private key
  */
 public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
 
@@ -28,50 +28,49 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Where a PEM text is from, and the text.
+     * PEM data and its origin.
      *
-     * @param source begins every error about it: a file, or a key of a Secret
+     * @param source the file or Secret key, which error messages start with
      */
     public record PemText(String source, String text) {}
 
     /**
-     * Reads PEM (RFC 7468); the key may be PKCS #8, PKCS #1 or SEC 1, unencrypted.
+     * Parses PEM data (RFC 7468). The key must be unencrypted, in PKCS #8, PKCS #1 or SEC 1 format.
      *
-     * @throws GeneralSecurityException naming the source and what is wrong with it, also for a key that does not belong to the certificate
+     * @throws GeneralSecurityException if the data is invalid, or the key does not match the certificate
      */
     public static TlsIdentity of(PemText certificates, PemText key) throws GeneralSecurityException {
         List<X509Certificate> chain = certificates(certificates);
-        PublicKey own = chain.getFirst().getPublicKey();
-        PrivateKey read = key(key, own);
-        if (!isPair(own, read)) {
+        PublicKey publicKey = chain.getFirst().getPublicKey();
+        PrivateKey read = key(key, publicKey);
+        if (!isPair(publicKey, read)) {
             throw new GeneralSecurityException(
                     key.source() + ": does not match the certificate in " + certificates.source());
         }
         return new TlsIdentity(chain, read);
     }
 
-    /** The own certificate. */
+    /** Returns the leaf certificate. */
     public X509Certificate certificate() {
         return chain.getFirst();
     }
 
     /**
-     * Reads every certificate of a PEM text.
+     * Parses all certificates in PEM data.
      *
-     * @return one or more
-     * @throws GeneralSecurityException naming the source, also when there is none
+     * @return at least one certificate
+     * @throws GeneralSecurityException if the data is invalid or has no certificate
      */
     public static List<X509Certificate> certificates(PemText pem) throws GeneralSecurityException {
         List<X509Certificate> chain = new ArrayList<>();
         try {
             byte[] text = pem.text().getBytes(StandardCharsets.UTF_8);
-            for (var one :
+            for (var certificate :
                     CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(text))) {
-                chain.add((X509Certificate) one);
+                chain.add((X509Certificate) certificate);
             }
-        } catch (GeneralSecurityException malformed) {
-            throw new GeneralSecurityException(
-                    pem.source() + ": expected PEM certificates, " + malformed.getMessage(), malformed);
+        } catch (GeneralSecurityException e) {
+            throw new GeneralSecurityException(pem.source() + ": expected PEM certificates, " + e.getMessage(), e);
         }
         if (chain.isEmpty()) {
             throw new GeneralSecurityException(pem.source() + ": contains no certificate");
@@ -79,26 +78,26 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         return List.copyOf(chain);
     }
 
-    private static PrivateKey key(PemText pem, PublicKey own) throws GeneralSecurityException {
-        byte[] pkcs8 = pkcs8(pem, own);
+    private static PrivateKey key(PemText pem, PublicKey publicKey) throws GeneralSecurityException {
+        byte[] pkcs8 = pkcs8(pem, publicKey);
         try {
-            return KeyFactory.getInstance(own.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-        } catch (GeneralSecurityException malformed) {
+            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+        } catch (GeneralSecurityException e) {
             throw new GeneralSecurityException(
-                    pem.source() + ": no " + own.getAlgorithm() + " key, which the certificate needs", malformed);
+                    pem.source() + ": no " + publicKey.getAlgorithm() + " key, which the certificate needs", e);
         }
     }
 
-    private static byte[] pkcs8(PemText pem, PublicKey own) throws GeneralSecurityException {
+    private static byte[] pkcs8(PemText pem, PublicKey publicKey) throws GeneralSecurityException {
         if (pem.text().contains("-----BEGIN PRIVATE KEY-----")) {
             return body(pem, "PRIVATE KEY");
         }
-        // The older forms lack the algorithm; it is the one of the certificate's public key.
+        // These formats lack the algorithm identifier, so it is taken from the certificate's public key.
         if (pem.text().contains("-----BEGIN RSA PRIVATE KEY-----")) {
-            return Der.privateKeyInfo(own, body(pem, "RSA PRIVATE KEY"));
+            return Der.privateKeyInfo(publicKey, body(pem, "RSA PRIVATE KEY"));
         }
         if (pem.text().contains("-----BEGIN EC PRIVATE KEY-----")) {
-            return Der.privateKeyInfo(own, body(pem, "EC PRIVATE KEY"));
+            return Der.privateKeyInfo(publicKey, body(pem, "EC PRIVATE KEY"));
         }
         throw new GeneralSecurityException(
                 pem.source() + ": expected an unencrypted PEM block PRIVATE KEY, RSA PRIVATE KEY or EC PRIVATE KEY");
@@ -113,14 +112,14 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         }
         try {
             return Base64.getMimeDecoder().decode(pem.text().substring(from, to));
-        } catch (IllegalArgumentException malformed) {
-            throw new GeneralSecurityException(pem.source() + ": " + label + " is not base64", malformed);
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException(pem.source() + ": " + label + " is not base64", e);
         }
     }
 
-    /** Whether what the one signs, the other verifies; an algorithm that is not known here counts as fitting. */
-    private static boolean isPair(PublicKey open, PrivateKey secret) throws GeneralSecurityException {
-        String algorithm = switch (secret.getAlgorithm()) {
+    /** Returns whether the public key verifies the private key's signature. Unknown algorithms are assumed to match. */
+    private static boolean isPair(PublicKey publicKey, PrivateKey privateKey) throws GeneralSecurityException {
+        String algorithm = switch (privateKey.getAlgorithm()) {
             case "RSA" -> "SHA256withRSA";
             case "EC" -> "SHA256withECDSA";
             case "EdDSA" -> "EdDSA";
@@ -131,11 +130,11 @@ public record TlsIdentity(List<X509Certificate> chain, PrivateKey key) {
         }
         byte[] text = {1, 2, 3};
         Signature signing = Signature.getInstance(algorithm);
-        signing.initSign(secret);
+        signing.initSign(privateKey);
         signing.update(text);
         byte[] signature = signing.sign();
         Signature verifying = Signature.getInstance(algorithm);
-        verifying.initVerify(open);
+        verifying.initVerify(publicKey);
         verifying.update(text);
         return verifying.verify(signature);
     }

@@ -15,23 +15,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What {@code --tls-min-version}, {@code --tls-cipher-suites} and {@code --tls-curve-preferences} ask for, in the JDK's names.
+ * The values of {@code --tls-min-version}, {@code --tls-cipher-suites} and {@code --tls-curve-preferences}, with the
+ * JDK's names.
  *
- * @param protocols allowed, newest first
- * @param cipherSuites allowed in order of preference; empty = the JDK's choice
- * @param groups for the key exchange in order of preference; empty = the JDK's choice
+ * @param protocols the allowed protocols, newest first
+ * @param cipherSuites the allowed suites in order of preference, or empty for the JDK's defaults
+ * @param groups the key exchange groups in order of preference, or empty for the JDK's defaults
  */
 public record TlsSettings(List<String> protocols, List<String> cipherSuites, List<String> groups) {
     private static final Logger LOG = LoggerFactory.getLogger(TlsSettings.class);
 
-    /** As in Go, the suites of TLS 1.3 are not a matter of choice. */
+    /** As in Go, the TLS 1.3 cipher suites are not configurable. */
     private static final List<String> TLS13_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     /**
      * Reads the flags.
      *
-     * @throws UsageException naming the flag, and the suite or curve that this JDK does not know
+     * @throws UsageException if a cipher suite or a curve is unknown to this JDK
      */
     public static TlsSettings from(Arguments arguments) throws UsageException {
         TlsVersion oldest = arguments.get(CommonFlags.TLS_MIN_VERSION);
@@ -86,7 +87,7 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         return List.copyOf(suites);
     }
 
-    /** Groups of the registry that this JDK lacks are left out, as long as another one is left to agree on. */
+    /** Skips the registered groups that this JDK does not support, as long as one group remains. */
     private static List<String> groups(List<String> names) throws UsageException {
         List<String> groups = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -107,7 +108,7 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         return List.copyOf(groups);
     }
 
-    /** By Go's CurveID numbers, which are those of the TLS registry (IANA), or Go's names; empty: a group that this JDK lacks. */
+    /** Maps an IANA number or a Go name to the JDK's name. Returns empty for a group that this JDK does not support. */
     private static Optional<String> group(String curve) throws UsageException {
         return switch (curve) {
             case "29", "X25519" -> Optional.of("x25519");
@@ -132,8 +133,8 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
     private static SSLParameters supported() {
         try {
             return SSLContext.getDefault().getSupportedSSLParameters();
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK has no TLS", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS", e);
         }
     }
 }

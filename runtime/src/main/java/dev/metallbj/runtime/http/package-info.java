@@ -1,11 +1,11 @@
 /**
- * Owns the TCP ports that others read from or call: metrics, health probes, webhooks; their TLS, and what health is made of. The ports have to answer
- * whatever else is connected to them: health from one thread that waits for nobody, the others with a virtual thread a connection and up to
- * four threads a port that answer.
+ * Serves the metrics, health, webhook and status page ports, including TLS and the state behind the health probes.
  *
- * <p>Handlers run on the port's threads. Must not know what is measured, what makes a program healthy, or where a certificate comes from.
+ * <p>A port must respond regardless of what other clients do. The health port has one non-blocking thread. The other
+ * ports have one virtual thread per connection, and up to four threads each that run the handlers. This package does
+ * not know what is measured, what makes a component healthy, or who issues a certificate.
  *
- * <p>Source: behaviour 8.2 and 9; RFC 9110 and RFC 9112; handlers are those of module jdk.httpserver.
+ * <p>Sources: behaviour 8.2 and 9, RFC 9110 and RFC 9112. Handlers implement the {@code jdk.httpserver} interfaces.
  */
 @NullMarked
 package dev.metallbj.runtime.http;

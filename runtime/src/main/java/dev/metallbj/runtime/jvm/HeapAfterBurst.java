@@ -6,27 +6,31 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Gives back what a burst of work has made of the heap, once the burst is over: the serial collector looks at the old generation only when it is full,
- * and what died there in the meantime stays in memory. A full collection of 15 MB takes some 30 ms of CPU, so this is not for a program that has to
- * answer within milliseconds. One thread.
+ * Releases heap memory after a burst of work. The serial collector collects the old generation only when it is full, so
+ * garbage there would otherwise stay resident. Not thread-safe.
+ *
+ * <p>A full collection of 15 MB takes about 30 ms of CPU time, so do not use this in a component that must respond
+ * within milliseconds.
  */
 public final class HeapAfterBurst {
-    /** Collections without a pause between them: fewer cannot have moved much into the old generation. */
-    private static final long BURST = 3;
+    /** Fewer collections than this cannot have promoted much garbage to the old generation. */
+    private static final long MIN_BURST_COLLECTIONS = 3;
 
     private final LongSupplier collections;
     private final Runnable fullCollection;
-    private long before;
-    private long atLastCalm;
+    private long countAtLastCall;
+    private long countWhenLastIdle;
 
-    /** Of this JVM. */
+    /** Uses this JVM's garbage collectors. */
     public HeapAfterBurst() {
         this(countOf(ManagementFactory.getGarbageCollectorMXBeans()), System::gc);
     }
 
     /**
-     * @param collections until now, full ones included
-     * @param fullCollection runs one
+     * Uses the given collector.
+     *
+     * @param collections returns the number of collections so far, including full ones
+     * @param fullCollection runs a full collection
      */
     HeapAfterBurst(LongSupplier collections, Runnable fullCollection) {
         this.collections = collections;
@@ -43,17 +47,20 @@ public final class HeapAfterBurst {
         };
     }
 
-    /** Looks whether a burst has ended: called every few seconds, none of which may have seen a collection. */
+    /**
+     * Runs a full collection if a burst has ended, which is the case when no collection has happened since the previous
+     * call. Call it every few seconds.
+     */
     public void look() {
         long now = collections.getAsLong();
-        if (now != before) {
-            before = now;
+        if (now != countAtLastCall) {
+            countAtLastCall = now;
             return;
         }
-        if (now - atLastCalm >= BURST) {
+        if (now - countWhenLastIdle >= MIN_BURST_COLLECTIONS) {
             fullCollection.run();
-            before = collections.getAsLong();
+            countAtLastCall = collections.getAsLong();
         }
-        atLastCalm = before;
+        countWhenLastIdle = countAtLastCall;
     }
 }

@@ -14,37 +14,37 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * The JVM's setup, as found at the start.
+ * The JVM's settings at startup.
  *
- * @param heapMaxMiB the largest heap, in MiB
- * @param flags of the JVM, in their order, without class path and main class
- * @param cache the AOT cache that the flags name
+ * @param heapMaxMiB the maximum heap size
+ * @param flags the JVM flags in order, without the class path and the main class
+ * @param cache the state of the AOT cache
  */
 public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
     private static final String CACHE_FLAG = "-XX:AOTCache=";
     private static final String OFF = "-XX:AOTMode=off";
-    private static final String SWITCHED_OFF =
+    private static final String DISABLED_REASON =
             "it is disabled by " + OFF + ", which the start script sets when a jar is newer than the cache";
 
     private static final Path MAPPINGS = Path.of("/proc/self/maps");
-    /** What a cache says about the JVM that made it stands in its header, which is shorter. */
-    private static final int HEADER = 4096;
+    /** This many bytes cover the cache's header, which names the JVM that created it. */
+    private static final int HEADER_BYTES = 4096;
 
-    /** As HotSpot names itself: {@code OpenJDK 64-Bit Server VM (25.0.3+9-LTS) for linux-amd64}. */
+    /** Matches HotSpot's name, such as {@code OpenJDK 64-Bit Server VM (25.0.3+9-LTS)}. */
     private static final Pattern JVM = Pattern.compile("[\\w. -]{1,64} VM \\([^()]{1,64}\\)");
 
-    /** An AOT cache: classes as a training run left them, which spares a start most of its CPU. */
+    /** The state of the AOT cache, which holds the classes of a training run and saves most of the startup CPU time. */
     public sealed interface Cache {
-        /** No flag names one. */
+        /** No cache is configured. */
         record None() implements Cache {}
 
-        /** It is in use. */
+        /** The cache is in use. */
         record Used(String file) implements Cache {}
 
         /**
-         * It is named and not in use.
+         * The cache is configured but not in use.
          *
-         * @param reason for people
+         * @param reason an explanation for the log
          */
         record Ignored(String file, String reason) implements Cache {}
     }
@@ -53,16 +53,16 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
         flags = List.copyOf(flags);
     }
 
-    /** This JVM's. */
+    /** Reads this JVM's settings. */
     public static JvmSetup read() {
         List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
         return new JvmSetup(Runtime.getRuntime().maxMemory() >> 20, flags, cache(flags, MAPPINGS));
     }
 
     /**
-     * The last cache that the flags name, as the JVM takes it.
+     * Returns the state of the last cache in the flags, which is the one that the JVM uses.
      *
-     * @param mappings of the process's memory, as in /proc/self/maps
+     * @param mappings a file in the format of /proc/self/maps
      */
     static Cache cache(List<String> flags, Path mappings) {
         Optional<String> named = flags.stream()
@@ -76,45 +76,45 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
         if (isMapped(file, mappings)) {
             return new Cache.Used(file);
         }
-        return new Cache.Ignored(file, flags.contains(OFF) ? SWITCHED_OFF : reason(Path.of(file)));
+        return new Cache.Ignored(file, flags.contains(OFF) ? DISABLED_REASON : reason(Path.of(file)));
     }
 
-    /** As far as the file tells: the JVM itself says it only in its own log. */
+    /** Infers from the file why it is not used. The JVM reports the reason only in its own log. */
     private static String reason(Path file) {
-        Optional<String> maker;
+        Optional<String> creator;
         try {
-            maker = maker(file);
+            creator = creator(file);
         } catch (IOException e) {
             return "it cannot be read";
         }
-        String own = System.getProperty("java.vm.name") + " (" + System.getProperty("java.vm.version") + ")";
-        if (maker.isPresent() && !maker.get().equals(own)) {
-            return "it was created by a different JVM, " + maker.get() + "; this JVM is " + own;
+        String thisJvm = System.getProperty("java.vm.name") + " (" + System.getProperty("java.vm.version") + ")";
+        if (creator.isPresent() && !creator.get().equals(thisJvm)) {
+            return "it was created by a different JVM, " + creator.get() + "; this JVM is " + thisJvm;
         }
         return "it is corrupt, or was created for different flags or jars; add -Xlog:aot to JAVA_OPTS" + " for details";
     }
 
-    /** The JVM that has made a cache, as it names itself; empty where the file does not say it. */
-    private static Optional<String> maker(Path cache) throws IOException {
+    /** Returns the name of the JVM that created a cache, if the file has one. */
+    private static Optional<String> creator(Path cache) throws IOException {
         try (InputStream file = Files.newInputStream(cache)) {
-            Matcher jvm = JVM.matcher(new String(file.readNBytes(HEADER), StandardCharsets.ISO_8859_1));
+            Matcher jvm = JVM.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
             return jvm.find() ? Optional.of(jvm.group()) : Optional.empty();
         }
     }
 
-    /** The JVM has no question for it: a cache that it does not use it unmaps again. */
+    /** The JVM has no API for this, but it unmaps a cache that it does not use. */
     private static boolean isMapped(String file, Path mappings) {
-        // Not UTF-8: a file's name may be any bytes.
+        // File names can contain any bytes, so they are not decoded as UTF-8.
         try (Stream<String> lines = Files.lines(mappings, StandardCharsets.ISO_8859_1)) {
             String real = Path.of(file).toRealPath().toString();
             String end = " " + new String(real.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             return lines.anyMatch(line -> line.endsWith(end));
         } catch (IOException e) {
-            return false; // the cache's file is missing
+            return false; // the cache file is missing
         }
     }
 
-    /** One line that says it all, and a warning more when the cache is not used. */
+    /** Logs the settings in one line, and a warning if the AOT cache is not used. */
     public void log(Logger log) {
         log.atInfo()
                 .addKeyValue("event", "jvm")

@@ -1,7 +1,7 @@
 /**
- * What the JVM that a program runs on was given: heap, flags, and whether its AOT cache is in use.
+ * Reports the JVM's heap size, flags and AOT cache, and releases heap memory after bursts.
  *
- * <p>Owns nothing. Any thread. Not pure: reads the JVM's management beans and /proc. Must not know the programs.
+ * <p>This package reads management beans and /proc. It starts no threads and does not know the components.
  */
 @NullMarked
 package dev.metallbj.runtime.jvm;

@@ -3,19 +3,18 @@ package dev.metallbj.runtime.kubernetes;
 import java.time.Duration;
 
 /**
- * How long to wait before the next attempt: twice as long each time, up to a cap, shortened at random by up to half so that many clients do
- * not come back at the same moment. Pure.
+ * Capped exponential backoff. Jitter shortens each delay by up to half, so that clients do not retry together. Pure.
  *
- * @param first before the first retry, more than zero
- * @param cap never longer than this
+ * @param first the delay before the first retry, which must be positive
+ * @param cap the longest delay
  */
 public record Backoff(Duration first, Duration cap) {
 
     /**
-     * The wait before a retry.
+     * Returns the delay before a retry.
      *
-     * @param failures how many attempts in a row have failed, 1 or more
-     * @param random from 0 (inclusive) to 1 (exclusive), drawn by the caller
+     * @param failures the number of consecutive failures, at least 1
+     * @param random a random number from 0 (inclusive) to 1 (exclusive)
      */
     public Duration delay(int failures, double random) {
         int doublings = Math.min(Math.max(failures, 1) - 1, 30);

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Requests that end in time, answered or not. They use the connections of an existing client. Any thread.
+ * Sends requests that must complete within a timeout, on the connections of an existing client. Thread-safe.
  *
- * <p>The client's own limit closes the connection when no answer has begun in time, but waits without end for the rest of one that has. So the
- * waiting thread is also interrupted when the time is over.
+ * <p>The client's request timeout ends when the response headers arrive, and a slow body can take much longer. So the
+ * calling thread is also interrupted when the timeout expires.
  */
 public final class BoundedRequests {
 
@@ -22,18 +22,19 @@ public final class BoundedRequests {
     private final Duration limit;
 
     /**
-     * With one limit for each request.
+     * Uses the same timeout for each request.
      *
-     * @param client made by {@link Clients}; it is not closed here
-     * @param limit from the request's begin, connecting included, to the end of its answer; at least 1 ms
+     * @param client created by {@link Clients}; this class does not close it
+     * @param limit the time from the start of a request, including connecting, to the end of its response; at least 1
+     *     ms
      */
     public BoundedRequests(KubernetesClient client, Duration limit) {
-        this.client = limited(client, limit);
+        this.client = withTimeout(client, limit);
         this.limit = limit;
     }
 
-    private static KubernetesClient limited(KubernetesClient client, Duration limit) {
-        // From the client's own settings: those of a new builder would bring ten retries back.
+    private static KubernetesClient withTimeout(KubernetesClient client, Duration limit) {
+        // Copy the client's settings, because the defaults would enable ten retries.
         RequestConfig settings = new RequestConfigBuilder(
                         client.getConfiguration().getRequestConfig())
                 .withRequestTimeout((int) limit.toMillis())
@@ -41,50 +42,51 @@ public final class BoundedRequests {
         return client.newClient(settings).adapt(KubernetesClient.class);
     }
 
-    /** How long each request may take. */
+    /** Returns the timeout for each request. */
     public Duration limit() {
         return limit;
     }
 
     /**
-     * Makes a request on the calling thread.
+     * Sends a request on the calling thread.
      *
-     * @param request makes exactly one, with the client that it is given
-     * @throws KubernetesClientException as the request, and when the limit was reached: whether the server did what it was asked to is unknown then
+     * @param request sends exactly one request with the client that it is given
+     * @throws KubernetesClientException if the request fails or times out; after a timeout, it is unknown whether the
+     *     API server applied it
      */
     public <T> T make(Function<KubernetesClient, T> request) {
-        Alarm alarm = new Alarm(limit);
+        Interrupter interrupter = new Interrupter(limit);
         try {
             return request.apply(client);
         } finally {
-            alarm.cancel();
+            interrupter.cancel();
         }
     }
 
-    /** Interrupts the thread that made it, unless it was cancelled before. */
-    private static final class Alarm {
+    /** Interrupts the thread that created it after a timeout, unless it is cancelled first. */
+    private static final class Interrupter {
 
         private final Thread waiting = Thread.currentThread();
         private final CompletableFuture<Void> timer;
         private boolean cancelled;
-        private boolean rung;
+        private boolean fired;
 
-        Alarm(Duration limit) {
-            timer = Utils.schedule(Runnable::run, this::ring, limit.toMillis(), TimeUnit.MILLISECONDS);
+        Interrupter(Duration limit) {
+            timer = Utils.schedule(Runnable::run, this::fire, limit.toMillis(), TimeUnit.MILLISECONDS);
         }
 
-        private synchronized void ring() {
+        private synchronized void fire() {
             if (!cancelled) {
-                rung = true;
+                fired = true;
                 waiting.interrupt();
             }
         }
 
-        /** The interruption was for the request; what the thread does next must not meet it. */
+        /** Also clears the interrupt, which must not affect the thread's later work. */
         synchronized void cancel() {
             cancelled = true;
             timer.cancel(true);
-            if (rung) {
+            if (fired) {
                 Thread.interrupted();
             }
         }

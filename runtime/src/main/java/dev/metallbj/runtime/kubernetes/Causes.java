@@ -3,40 +3,39 @@ package dev.metallbj.runtime.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 
-/** Says in one line what went wrong with a request; the client wraps the reason that matters several times. */
+/** Describes a failed request in one line. fabric8 wraps the actual cause in several other exceptions. */
 public final class Causes {
 
     private Causes() {}
 
     /**
-     * The innermost exception that says something of its own; when none does, the kinds of all of them. A role or a custom resource that is missing is
-     * named with what to do about it instead.
+     * Returns the innermost meaningful message, or the names of all exceptions if there is none. For a missing RBAC
+     * permission or CRD, returns the suggested fix instead.
      */
     public static String line(Throwable thrown) {
-        for (Throwable one = thrown; one != null; one = one.getCause()) {
-            if (one instanceof KubernetesClientException failed) {
-                Optional<String> advice = Advice.of(failed);
+        for (Throwable current = thrown; current != null; current = current.getCause()) {
+            if (current instanceof KubernetesClientException failed) {
+                Optional<String> advice = InstallationHints.of(failed);
                 if (advice.isPresent()) {
                     return advice.get();
                 }
             }
         }
-        String said = "";
+        String innermost = "";
         StringBuilder kinds = new StringBuilder();
-        for (Throwable one = thrown; one != null; one = one.getCause()) {
-            String kind = one.getClass().getSimpleName();
+        for (Throwable current = thrown; current != null; current = current.getCause()) {
+            String kind = current.getClass().getSimpleName();
             kinds.append(kinds.isEmpty() ? "" : ", ").append(kind);
-            Throwable cause = one.getCause();
-            String message = one.getMessage();
-            // A wrapper without a message of its own repeats its cause; the client's own says only that something
-            // failed.
+            Throwable cause = current.getCause();
+            String message = current.getMessage();
+            // Skip wrappers that only repeat their cause, and fabric8's generic "operation failed" message.
             boolean wrapper = cause != null
                     && (cause.toString().equals(message)
-                            || one instanceof KubernetesClientException failed && failed.getStatus() == null);
+                            || current instanceof KubernetesClientException failed && failed.getStatus() == null);
             if (message != null && !wrapper) {
-                said = kind + ": " + message;
+                innermost = kind + ": " + message;
             }
         }
-        return said.isEmpty() ? kinds.toString() : said;
+        return innermost.isEmpty() ? kinds.toString() : innermost;
     }
 }

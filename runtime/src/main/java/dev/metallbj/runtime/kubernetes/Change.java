@@ -3,16 +3,15 @@ package dev.metallbj.runtime.kubernetes;
 import java.util.Optional;
 
 /**
- * One object of a cache changed.
+ * A change to one object in a cache.
  *
- * @param kind what happened
- * @param key {@code namespace/name}, or {@code name} of a cluster-wide object
- * @param object the new state; of a deleted object the last one known
- * @param before the state before, of an updated object
+ * @param key {@code namespace/name}, or {@code name} for a cluster-scoped object
+ * @param object the new state, or the last known state of a deleted object
+ * @param before the previous state of an updated object
  */
 public record Change<T>(Kind kind, String key, T object, Optional<T> before) {
 
-    /** Of an object that came or went. */
+    /** Creates a change for an added or deleted object. */
     public Change(Kind kind, String key, T object) {
         this(kind, key, object, Optional.empty());
     }

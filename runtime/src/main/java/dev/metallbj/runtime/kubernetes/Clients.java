@@ -2,6 +2,9 @@ package dev.metallbj.runtime.kubernetes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.kubernetes.filter.GzipInterceptor;
+import dev.metallbj.runtime.kubernetes.filter.MetadataFilterInterceptor;
+import dev.metallbj.runtime.kubernetes.filter.WatchEscapingInterceptor;
 import dev.metallbj.runtime.kubernetes.http.ApiHttpClientFactory;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
@@ -29,60 +32,62 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the client of the API server in the shape that fits into 100 MiB. */
+/** Creates Kubernetes clients that are configured for low memory use and for recovery from outages. Thread-safe. */
 public final class Clients {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Where a Pod finds its token, unless the client's own variable names another file. */
+    /** The Pod's token file, unless {@link #TOKEN_VARIABLE} names another one. */
     private static final String SERVICE_ACCOUNT_TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
     private static final String TOKEN_VARIABLE = "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN";
 
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";
 
-    /** Watches come back after this, then twice as long each time; the client's cap is 32 times as long, here 8 s. */
-    private static final Duration RECONNECT = Duration.ofMillis(250);
+    /** The first delay before a watch reconnects. fabric8 doubles it up to 32 times this value, which is 8 s. */
+    private static final Duration WATCH_RECONNECT_INTERVAL = Duration.ofMillis(250);
 
     /**
-     * Classes by which the untyped objects in a watch are read. Without Status a watch would not understand 410 Gone and ask for the same lost version
-     * for ever. The slim ones stand in for the client's own: never watch those through the same client.
+     * The classes for deserializing watch events. Without Status, a watch would not recognize 410 Gone and would
+     * request the same expired resourceVersion forever. The slim models replace fabric8's classes of the same kind, so
+     * never watch those through this client.
      */
-    private static final List<Class<? extends KubernetesResource>> KNOWN = List.of(
+    private static final List<Class<? extends KubernetesResource>> WATCHED_TYPES = List.of(
             Status.class, Service.class, EndpointSlice.class, Node.class, Namespace.class, Pod.class, Lease.class);
 
     private Clients() {}
 
     /**
-     * Connects as KUBECONFIG says, else as the service account of the Pod. No request is made: the API server may be absent.
+     * Creates a client from KUBECONFIG, or else from the Pod's service account. It sends no request, so the API server
+     * may be down.
      *
-     * @param program goes into the User-Agent, for example {@code metallb-speaker}
-     * @throws StartupException when there is neither, or it cannot be read
+     * @param component the User-Agent, for example {@code metallb-speaker}
+     * @throws StartupException if neither source exists, or if it cannot be read
      */
-    public static KubernetesClient connect(String program) throws StartupException {
+    public static KubernetesClient connect(String component) throws StartupException {
         Map<String, String> environment = System.getenv();
         requireAccess(
                 environment.getOrDefault("KUBECONFIG", ""),
                 Path.of(environment.getOrDefault(TOKEN_VARIABLE, SERVICE_ACCOUNT_TOKEN)));
-        // Finds the same again, and does so when a token has expired.
+        // fabric8 finds the same source, and reads it again when a token expires.
         Config config = new ConfigBuilder().build();
         if (config.getCaCertFile() != null || config.getCaCertData() != null) {
-            trustNobodyElse();
+            trustOnlyClusterCa();
         }
-        return connect(config, program);
+        return connect(config, component);
     }
 
     /**
-     * The client adds the cluster's authority to the 145 that come with the JDK. Who names one means that one, as with {@code kubectl}; and the others
-     * would have to be parsed at each start.
+     * Makes the client trust only the cluster's CA, as {@code kubectl} does. fabric8 would also trust the JDK's 145
+     * CAs, and parse them at every start.
      */
-    private static void trustNobodyElse() {
+    private static void trustOnlyClusterCa() {
         if (System.getProperty(TRUST_STORE) == null) {
             System.setProperty(TRUST_STORE, "NONE");
         }
     }
 
-    /** The client itself would fall back to an address of its own without a word. */
+    /** Checks that credentials exist, because fabric8 would silently fall back to a default address. */
     static void requireAccess(String kubeconfig, Path token) throws StartupException {
         if (kubeconfig.isEmpty()) {
             if (!Files.isReadable(token)) {
@@ -92,7 +97,7 @@ public final class Clients {
             }
             return;
         }
-        // A list of files is allowed; the client takes the first.
+        // KUBECONFIG may list several files. fabric8 uses the first.
         File first = new File(kubeconfig.split(File.pathSeparator, -1)[0]);
         try {
             if (!first.isFile()) {
@@ -103,8 +108,8 @@ public final class Clients {
                 throw new StartupException(
                         "KUBECONFIG=" + kubeconfig + ": set its current-context to a context that exists");
             }
-        } catch (RuntimeException malformed) {
-            throw new StartupException("KUBECONFIG=" + kubeconfig + ": " + Causes.line(malformed), malformed);
+        } catch (RuntimeException e) {
+            throw new StartupException("KUBECONFIG=" + kubeconfig + ": " + Causes.line(e), e);
         }
     }
 
@@ -124,9 +129,9 @@ public final class Clients {
                 new Listings(),
                 watches,
                 new StaleCacheReporter(timeouts),
-                new AsciiWatches(),
-                new LeanAnswers(),
-                new CompressedLists(),
+                new WatchEscapingInterceptor(),
+                new MetadataFilterInterceptor(),
+                new GzipInterceptor(),
                 new RequestMetricsInterceptor());
         KubernetesClient client = new KubernetesClientBuilder()
                 .withConfig(config)
@@ -169,25 +174,22 @@ public final class Clients {
                 .withUserAgent(component)
                 .withRequestTimeout((int) timeouts.response().toMillis())
                 .withConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
-                // Whoever asked decides whether and when to ask again; a retry below would hide a lost race or a lost
-                // lease.
+                // The caller decides whether and when to retry. A retry here could hide a conflict or a lost Lease.
                 .withRequestRetryBackoffLimit(0)
-                .withWatchReconnectInterval((int) RECONNECT.toMillis())
+                .withWatchReconnectInterval((int) WATCH_RECONNECT_INTERVAL.toMillis())
                 .withWatchReconnectLimit(-1)
                 .withOnlyHttpWatches(true)
-                // Over HTTP/2 one in fifty answers 410 Gone to a watch ends in a deadlock: the client cancels the
-                // stream under its own lock
-                // while the JDK (25), under the stream's lock, tells it that the stream has ended. Nothing is read from
-                // then on.
+                // With HTTP/2, one in 50 watches that get 410 Gone deadlocks the client. fabric8 cancels the stream
+                // while holding its own lock, and JDK 25 reports the end of the stream while holding the stream's lock.
                 .withHttp2Disable(true)
                 .build();
     }
 
-    /** Knows only the classes that are asked for by name, instead of searching the class path for all of Kubernetes. */
+    /** Registers only the classes in use, instead of scanning the class path for all Kubernetes models. */
     static KubernetesSerialization serialization() {
-        ObjectMapper mapper = new ObjectMapper().registerModule(new SharedStrings());
+        ObjectMapper mapper = new ObjectMapper().registerModule(new StringDeduplicationModule());
         KubernetesSerialization serialization = new KubernetesSerialization(mapper, false);
-        KNOWN.forEach(serialization::registerKubernetesResource);
+        WATCHED_TYPES.forEach(serialization::registerKubernetesResource);
         return serialization;
     }
 }

@@ -3,22 +3,22 @@ package dev.metallbj.runtime.kubernetes;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 
-/** What the failure of a request is about, and so what can be done about it: the codes of RFC 9110 and RFC 6585 as the API server uses them. */
+/** Classifies a failed request by the status codes of RFC 9110 and RFC 6585, as the API server uses them. */
 public enum Failure {
-    /** The object is not there. */
+    /** The object does not exist. */
     GONE,
-    /** The object is not what it was when the request was made up, or is there already. */
+    /** The object has changed since it was read, or it already exists. */
     CONFLICT,
-    /** Rights are missing; or an admission policy refuses this one object. */
+    /** An RBAC permission is missing, or an admission policy rejects the object. */
     FORBIDDEN,
-    /** This request can never succeed. */
+    /** The request can never succeed. */
     BAD_REQUEST,
-    /** The server, our credentials, or no answer at all: every other request would meet the same. Passes. */
+    /** A temporary problem that affects all requests: a server error, rejected credentials, or no response. */
     SERVER;
 
     private static final int TOO_MANY_REQUESTS = 429;
 
-    /** By the code of the answer; 0 or less = there was none. */
+    /** Classifies an exception by its status code. A code of 0 or less means that there was no response. */
     public static Failure of(KubernetesClientException failed) {
         int code = failed.getCode();
         return switch (code) {

@@ -12,87 +12,86 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The caches of one program. Declared first, then started one after the other, so that only one list is in memory at a time. An API server that
- * is absent or goes away is waited for without end; a gap in a watch (410 Gone) is closed by listing again.
+ * A group of caches. They are declared first and then started in sequence, so that only one list is in memory at a
+ * time. They retry forever while the API server is unreachable, and relist after 410 Gone.
  *
- * <p>Listeners run on the client's callback thread, one call at a time, and must not block. Each is told of every object once (ADDED) before
- * its cache counts as synced. Not thread-safe itself: one thread declares and starts.
+ * <p>Listeners run on the client's callback thread, one call at a time, and must not block. A cache is synced once its
+ * listener has received an ADDED change for every object. One thread must declare and start the caches.
  */
 public final class Informers implements AutoCloseable {
 
     private final KubernetesClient client;
     private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
     private final List<ObjectCache<?>> caches = new ArrayList<>();
-    private final AtomicBoolean saidRead = new AtomicBoolean();
-    private volatile Runnable read = () -> {};
+    private final AtomicBoolean notified = new AtomicBoolean();
+    private volatile Runnable onSynced = () -> {};
 
     /**
-     * Without caches yet.
+     * Creates an empty group.
      *
-     * @param client made by {@link Clients}; it is not closed here
+     * @param client created by {@link Clients}; this class does not close it
      */
     public Informers(KubernetesClient client) {
         this.client = client;
     }
 
     /**
-     * Declares a cache.
+     * Declares a cache, which stays empty until {@link #start}.
      *
-     * @param listener is told of every change, also of those before the first sync
-     * @return empty until {@link #start}
+     * @param listener receives every change, including those before the first sync
      */
     public <T extends HasMetadata> ObjectCache<T> add(Selection<T> selection, Consumer<Change<T>> listener) {
         return add(selection, object -> {}, listener);
     }
 
     /**
-     * As {@link #add(Selection, Consumer)}.
+     * Declares a cache whose objects are trimmed.
      *
-     * @param trim drops what this program does not read of an object, before anybody sees it
+     * @param trim removes the unused parts of an object before it is stored
      */
     public <T extends HasMetadata> ObjectCache<T> add(
             Selection<T> selection, Consumer<? super T> trim, Consumer<Change<T>> listener) {
         TrimmedStore<T> store = new TrimmedStore<>(trim);
         ObjectCache<T> cache = new ObjectCache<>(store);
-        String what = selection.type().getSimpleName();
+        String resource = selection.type().getSimpleName();
         SharedIndexInformer<T> informer = informable(selection)
                 .runnableInformer(0)
                 .removeNamespaceIndex()
                 .itemStore(store)
-                .exceptionHandler(new KeepTrying(what))
-                .addEventHandler(new ChangeHandler<>(store, cache, listener, this::cacheRead));
+                .exceptionHandler(new RetryingExceptionHandler(resource))
+                .addEventHandler(new ChangeHandler<>(store, cache, listener, this::onCacheSynced));
         informers.add(informer);
         caches.add(cache);
         return cache;
     }
 
-    /** Starts all caches in the order of their declaration, each when the one before has been read. Returns at once. */
+    /** Starts the caches in the order of their declaration, each after the previous one is synced. Does not block. */
     public void start() {
         start(() -> {});
     }
 
     /**
-     * As {@link #start()}.
+     * Starts the caches, as {@link #start()} does.
      *
-     * @param read is called once, on the client's callback thread, when every cache is synced; must not block
+     * @param onSynced is called once on the client's callback thread when all caches are synced, and must not block
      */
-    public void start(Runnable read) {
-        this.read = read;
+    public void start(Runnable onSynced) {
+        this.onSynced = onSynced;
         CompletionStage<Void> before = CompletableFuture.completedFuture(null);
         for (SharedIndexInformer<?> informer : informers) {
             before = before.thenCompose(done -> informer.start());
         }
     }
 
-    private void cacheRead() {
-        if (synced() && saidRead.compareAndSet(false, true)) {
-            read.run();
+    private void onCacheSynced() {
+        if (synced() && notified.compareAndSet(false, true)) {
+            onSynced.run();
         }
     }
 
-    /** Whether every cache is synced. */
+    /** Returns whether all caches are synced. */
     public boolean synced() {
-        for (ObjectCache<?> cache : caches) { // asked at each change
+        for (ObjectCache<?> cache : caches) { // no stream, because this runs for every change
             if (!cache.synced()) {
                 return false;
             }
@@ -100,7 +99,7 @@ public final class Informers implements AutoCloseable {
         return true;
     }
 
-    /** Stops all watches; the caches keep what they have. */
+    /** Stops all watches. The caches keep their objects. */
     @Override
     public void close() {
         informers.forEach(SharedIndexInformer::stop);

@@ -9,23 +9,26 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Tells when a cache is filled anew, at the start and after each gap of its watch. Between the two calls the cache's listeners are told of what is
- * new and changed, in the order of names, and only in the end of what is gone: who acts in between acts on a state that never was.
+ * Reports when a cache starts and finishes listing, which happens at startup and after each gap in its watch. In
+ * between, listeners receive additions and updates in name order, and deletions only at the end. A listener that acts
+ * during that time may therefore act on a state that never existed.
  *
- * <p>Seen in the client's own requests, because neither it nor JOSDK tells a listener of both: an informer sends the first request of a list
- * before it tells of anything in it, and asks for the watch only when all has been told. Any thread.
+ * <p>Neither fabric8 nor JOSDK reports both moments, so they are derived from the requests. An informer requests the
+ * first page before it delivers any object, and starts its watch only after it has delivered all of them. Thread-safe.
  */
 public final class Listings implements Interceptor {
 
-    /** Objects per page of a cache's list: a page of 100 Services is about 200 KiB of JSON. */
+    /** The page size for a cache's list. A page of 100 Services has about 200 KiB of JSON. */
     public static final long PAGE = 100;
 
-    /** Both are called on a thread of the client and must not block. */
+    /** Receives the notifications on one of the client's threads, and must not block. */
     public interface Listener {
-        /** A page of a list is asked for; told for each page. */
+        /** Called before each page of a list is requested. */
         void listing();
 
-        /** The watch is asked for: everything in the list, and what is missing in it, has been told. Also told where there was no list before. */
+        /**
+         * Called before each watch request, with or without a preceding list. All listed changes have been delivered.
+         */
         void complete();
     }
 
@@ -36,9 +39,9 @@ public final class Listings implements Interceptor {
     Listings() {}
 
     /**
-     * Those of one client.
+     * Returns the instance that belongs to a client.
      *
-     * @throws IllegalArgumentException for a client that {@link Clients} did not make
+     * @throws IllegalArgumentException if {@link Clients} did not create the client
      */
     public static Listings of(KubernetesClient client) {
         return Clients.interceptor(client, Listings.class);
@@ -47,8 +50,8 @@ public final class Listings implements Interceptor {
     /**
      * Subscribes to one cache.
      *
-     * @param path of its list, for example {@code /api/v1/services}
-     * @param page its list limit, which tells its lists from those of others
+     * @param path the URL path of its list, for example {@code /api/v1/services}
+     * @param page its page size, which distinguishes its lists from other lists of the same resource
      */
     public void subscribe(String path, long page, Listener listener) {
         subscriptions.add(new Subscription(path, "limit=" + page, listener));
@@ -57,13 +60,13 @@ public final class Listings implements Interceptor {
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
         URI uri = request.uri();
-        for (Subscription one : subscriptions) {
-            if (uri.getPath().endsWith(one.path()) && uri.getQuery() != null) {
+        for (Subscription subscription : subscriptions) {
+            if (uri.getPath().endsWith(subscription.path()) && uri.getQuery() != null) {
                 List<String> query = List.of(uri.getQuery().split("&", -1));
                 if (query.contains("watch=true")) {
-                    one.listener().complete();
-                } else if (query.contains(one.limit())) {
-                    one.listener().listing();
+                    subscription.listener().complete();
+                } else if (query.contains(subscription.limit())) {
+                    subscription.listener().listing();
                 }
             }
         }

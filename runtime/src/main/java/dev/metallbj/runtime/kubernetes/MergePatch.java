@@ -11,19 +11,22 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A merge patch (RFC 7396) without the client's DSL, which copies the object and builds its URL anew each time: for what is written all day. Any thread. */
+/**
+ * Sends JSON merge patches (RFC 7396) for frequent writes. fabric8's DSL would copy the object and rebuild its URL each
+ * time. Thread-safe.
+ */
 public final class MergePatch {
 
     private MergePatch() {}
 
     /**
-     * Writes, once, on the calling thread.
+     * Sends a patch once, and waits for the response.
      *
-     * @param object its URL
-     * @param patch is sent as JSON
-     * @param limit until the response begins
-     * @return the object after the write
-     * @throws KubernetesClientException with the response's code, or with none if there was no response
+     * @param object the object's URL
+     * @param patch is serialized as JSON
+     * @param limit the timeout for the response headers
+     * @return the patched object
+     * @throws KubernetesClientException with the response's status code, or without one if there was no response
      */
     public static <T> T write(KubernetesClient client, URI object, Object patch, Duration limit, Class<T> type) {
         HttpRequest request = client.getHttpClient()
@@ -37,11 +40,11 @@ public final class MergePatch {
         HttpResponse<String> response;
         try {
             response = client.getHttpClient().sendAsync(request, String.class).get();
-        } catch (InterruptedException cutShort) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KubernetesClientException("PATCH " + object, cutShort);
-        } catch (ExecutionException failed) {
-            throw new KubernetesClientException("PATCH " + object, failed);
+            throw new KubernetesClientException("PATCH " + object, e);
+        } catch (ExecutionException e) {
+            throw new KubernetesClientException("PATCH " + object, e);
         }
         if (!response.isSuccessful()) {
             throw OperationSupport.requestFailure(

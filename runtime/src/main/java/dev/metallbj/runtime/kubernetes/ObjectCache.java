@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The objects of one selection as last seen. Read by any thread; never to be changed by a reader. */
+/** The last known state of the selected objects. Thread-safe. Readers must not modify the objects. */
 public final class ObjectCache<T extends HasMetadata> {
 
     private final TrimmedStore<T> store;
@@ -18,7 +18,7 @@ public final class ObjectCache<T extends HasMetadata> {
         this.store = store;
     }
 
-    /** The object with this key: {@code namespace/name}, or {@code name} of a cluster-wide object. */
+    /** Returns the object with a key, which is {@code namespace/name}, or {@code name} for a cluster-scoped object. */
     public Optional<T> get(String key) {
         return Optional.ofNullable(store.get(key));
     }
@@ -28,19 +28,19 @@ public final class ObjectCache<T extends HasMetadata> {
         store.values().forEach(reader);
     }
 
-    /** A copy, in no particular order. */
+    /** Returns a new list of the objects, in no particular order. */
     public List<T> all() {
         List<T> objects = new ArrayList<>(size());
         forEach(objects::add);
         return objects;
     }
 
-    /** How many objects there are. */
+    /** Returns the number of objects. */
     public int size() {
         return store.size();
     }
 
-    /** How often an object has come, changed or gone: the same as long as nothing did. */
+    /** Returns a count that increases whenever an object is added, updated or deleted. */
     public long changes() {
         return changes.get();
     }
@@ -49,12 +49,12 @@ public final class ObjectCache<T extends HasMetadata> {
         changes.incrementAndGet();
     }
 
-    /** Whether everything has been read once and every listener was told of it. Never becomes false again. */
+    /** Returns whether the first list has been delivered to the listener. Once true, it stays true. */
     public boolean synced() {
         return synced;
     }
 
-    /** Returns whether it was not synced before. */
+    /** Returns true the first time that it is called. */
     boolean markSynced() {
         boolean first = !synced;
         synced = true;

@@ -4,14 +4,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Objects;
 
 /**
- * Which object an Event is about. Texts that are not known are empty.
+ * Identifies the object that an Event is about. Unknown fields are empty.
  *
- * @param namespace of the object, and of the Event; empty = cluster-wide (the Event goes to {@code default})
+ * @param namespace the namespace of the object and its Event; if it is empty, the Event goes to {@code default}
  */
 public record ObjectRef(
         String apiVersion, String kind, String namespace, String name, String uid, String resourceVersion) {
 
-    /** The object as it is now. */
+    /** Returns a reference to an object's current version. */
     public static ObjectRef of(HasMetadata object) {
         return new ObjectRef(
                 text(object.getApiVersion()),
@@ -22,17 +22,20 @@ public record ObjectRef(
                 text(object.getMetadata().getResourceVersion()));
     }
 
-    /** A Service of which only these are known. */
+    /** Returns a reference to a Service. */
     public static ObjectRef service(String namespace, String name, String uid, String resourceVersion) {
         return new ObjectRef("v1", "Service", namespace, name, uid, resourceVersion);
     }
 
-    /** A Node, named as the kubelet does it: with its name as the uid, which {@code kubectl describe node} looks for too. */
+    /**
+     * Returns a reference to a Node. Like the kubelet, it uses the name as the UID, which {@code kubectl describe node}
+     * expects.
+     */
     public static ObjectRef node(String name) {
         return new ObjectRef("v1", "Node", "", name, name, "");
     }
 
-    /** The same for the same object: its uid, or its name where that is not known. */
+    /** Returns the object's UID, or its name if the UID is unknown. */
     String key() {
         return uid.isEmpty() ? namespace + "/" + name : uid;
     }

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a request to the API server is about, in words of which there are few, so that they may be labels of a series (API concepts, "Resource URIs").
- * Pure.
+ * Classifies an API request with a small set of values that are suitable as metric labels (Kubernetes API concepts,
+ * "Resource URIs"). Pure.
  *
- * @param verb as in roles: {@code get list watch create update patch delete}, or {@code other}
- * @param resource plural, for example {@code services}; its status and other parts count as itself; {@code other} for what the programs do not use
+ * @param verb an RBAC verb ({@code get list watch create update patch delete}), or {@code other}
+ * @param resource the plural name, also for subresources, or {@code other} for one that the components do not use
  */
 record RequestName(String verb, String resource) {
 
     static final String OTHER = "other";
 
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> KNOWN_RESOURCES = Set.of(
             "bfdprofiles",
             "bgpadvertisements",
             "bgppeers",
@@ -41,16 +41,16 @@ record RequestName(String verb, String resource) {
             "tokenreviews",
             "validatingwebhookconfigurations");
 
-    /** Of the method and the address of a request. */
+    /** Classifies a request by its method and URL. */
     static RequestName of(String method, URI uri) {
         List<String> path = List.of(uri.getPath().split("/", -1));
         int at = resourceAt(path);
         String resource = at < path.size() ? path.get(at) : "";
         boolean named = at + 1 < path.size();
-        return new RequestName(verb(method, uri, named), KNOWN.contains(resource) ? resource : OTHER);
+        return new RequestName(verb(method, uri, named), KNOWN_RESOURCES.contains(resource) ? resource : OTHER);
     }
 
-    /** {@code /api/v1/...} or {@code /apis/GROUP/VERSION/...}, then {@code namespaces/NAME/} before what is in one. */
+    /** Returns the index of the resource, after {@code /api/v1} or {@code /apis/GROUP/VERSION} and any namespace. */
     private static int resourceAt(List<String> path) {
         int first = path.size() > 1 && path.get(1).equals("api") ? 3 : 4;
         boolean isNamespaced = path.size() > first + 2 && path.get(first).equals("namespaces");

@@ -1,14 +1,14 @@
 package dev.metallbj.runtime.kubernetes;
 
-/** The order of {@code metadata.resourceVersion}, which is a revision of the store wherever it is a number. */
+/** Compares resourceVersions, which are etcd revisions if they are numbers. */
 public final class ResourceVersions {
     private ResourceVersions() {}
 
-    /** Whether the version was made after the other; no where one of them is not a number, and so cannot be compared. */
+    /** Returns whether {@code version} is newer than {@code other}. Returns false if either is not a number. */
     public static boolean isNewer(String version, String other) {
         try {
             return Long.parseLong(version) > Long.parseLong(other);
-        } catch (NumberFormatException opaque) {
+        } catch (NumberFormatException e) {
             return false;
         }
     }

@@ -4,18 +4,18 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Times as the API server writes them. */
+/** Parses the API server's timestamps. */
 public final class Times {
     private Times() {}
 
-    /** {@link Instant#EPOCH} for what is missing or no time. */
+    /** Returns {@link Instant#EPOCH} for a missing or invalid timestamp. */
     public static Instant parse(@Nullable String text) {
         if (text == null || text.isEmpty()) {
             return Instant.EPOCH;
         }
         try {
             return Instant.parse(text);
-        } catch (DateTimeException unreadable) {
+        } catch (DateTimeException e) {
             return Instant.EPOCH;
         }
     }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an informer keeps in memory: each object without the parts of its metadata that nobody here reads (managed fields, owner references, the
- * last-applied annotation), and of a {@link BriefObject} the texts of the state before where they are the same. Also for JOSDK's {@code withItemStore}. Written by the
- * client's callback thread, read by any.
+ * An informer store that drops unused metadata: managed fields, owner references and the last-applied annotation. A
+ * {@link BriefObject} also reuses the equal strings of its previous version. The store works with JOSDK's {@code
+ * withItemStore} too. Thread-safe.
  */
 public final class TrimmedStore<T extends HasMetadata> implements ItemStore<T> {
 
@@ -24,12 +24,12 @@ public final class TrimmedStore<T extends HasMetadata> implements ItemStore<T> {
     private final ConcurrentHashMap<String, T> objects = new ConcurrentHashMap<>();
     private final Consumer<? super T> trim;
 
-    /** Keeps all that the class of the objects has, but for the metadata. */
+    /** Creates a store that trims only the metadata. */
     public TrimmedStore() {
         this(object -> {});
     }
 
-    /** @param trim drops from each object what this program does not read of it, before anybody sees the object */
+    /** @param trim removes further unused parts of an object before it is stored */
     public TrimmedStore(Consumer<? super T> trim) {
         this.trim = trim;
     }
@@ -77,7 +77,7 @@ public final class TrimmedStore<T extends HasMetadata> implements ItemStore<T> {
         return objects.get(key);
     }
 
-    // fabric8's metadata has no annotations about null; it allows null for these lists.
+    // fabric8 accepts null for these lists, but its model has no nullness annotations.
     @SuppressWarnings("NullAway")
     private static void trim(ObjectMeta metadata) {
         metadata.setManagedFields(null);

@@ -15,48 +15,51 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins watches that a program can do without, and only when its role allows them: a role from before an upgrade may not, and a watch that is refused
- * would be tried again and complained about for ever. The log names each missing right once. Asks the API server what this program may do, which every user is
- * allowed to. Any thread.
+ * Starts optional watches only if RBAC allows them. A role from an earlier version may lack the permission, and a
+ * denied watch would be retried and logged forever. Each missing permission is logged once.
+ *
+ * <p>Permissions are checked with a SelfSubjectAccessReview, which every user may create. Thread-safe.
  */
 public final class WatchRights implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchRights.class);
 
     private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
-    /** A role is seldom corrected, and then nobody minds to wait. */
-    private static final Duration AGAIN = Duration.ofMinutes(10);
+    /** Roles rarely change, so a long interval is acceptable. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
 
-    private static final Backoff AWAY = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(8));
+    private static final Backoff RETRY_BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(8));
 
     private final ObjectMapper json = new ObjectMapper();
     private final BoundedRequests requests;
     private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("watch-rights");
 
-    /** @param client made by {@link Clients}; it is not closed here */
+    /** @param client created by {@link Clients}; this class does not close it */
     public WatchRights(KubernetesClient client) {
-        requests = new BoundedRequests(client, LIMIT);
+        requests = new BoundedRequests(client, REQUEST_TIMEOUT);
     }
 
     /**
-     * Runs {@code watch} once, as soon as the program may watch these objects. Returns at once.
+     * Runs {@code watch} once, as soon as the component may watch the objects. Does not block.
      *
-     * @param without what is so as long as it may not; the end of a sentence
+     * @param consequence the effect of the missing permission, which follows "so" in the warning
      */
-    public void whenGranted(Selection<?> selection, String without, Runnable watch) {
-        after(Duration.ZERO, () -> ask(selection, without, watch, 0));
+    public void whenGranted(Selection<?> selection, String consequence, Runnable watch) {
+        schedule(Duration.ZERO, () -> check(selection, consequence, watch, 0));
     }
 
-    /** @param failures without an answer, in a row; -1 = the right is missing, and that has been said */
-    private void ask(Selection<?> selection, String without, Runnable watch, int failures) {
+    /** @param failures the number of consecutive failed checks, or -1 if the missing permission has been logged */
+    private void check(Selection<?> selection, String consequence, Runnable watch, int failures) {
         boolean granted;
         try {
             granted = isAllowed("watch", selection);
-        } catch (IOException | RuntimeException away) { // whoever needs the API server says that it is not there
+        } catch (IOException | RuntimeException e) { // Other code already logs that the API server is unreachable.
             int count = Math.max(failures, 0) + 1;
-            after(AWAY.delay(count, 0.5), () -> ask(selection, without, watch, failures < 0 ? failures : count));
+            schedule(
+                    RETRY_BACKOFF.delay(count, 0.5),
+                    () -> check(selection, consequence, watch, failures < 0 ? failures : count));
             return;
         }
         if (granted) {
@@ -70,36 +73,36 @@ public final class WatchRights implements AutoCloseable {
                     .log("RBAC: this component's service account is not allowed to watch "
                             + words(selection)
                             + ", so "
-                            + without
+                            + consequence
                             + ". Bind it to a role that allows this (the chart creates all roles with"
                             + " rbac.create=true)");
         }
-        after(AGAIN, () -> ask(selection, without, watch, -1));
+        schedule(RECHECK_INTERVAL, () -> check(selection, consequence, watch, -1));
     }
 
     /**
-     * Asks the API server now, on the calling thread.
+     * Checks a permission, and waits for the result.
      *
-     * @param verb for example {@code watch}
-     * @throws IOException when its answer cannot be read
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException when it does not answer in time
+     * @param verb an RBAC verb such as {@code watch}
+     * @throws IOException if the response cannot be parsed
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the request fails or times out
      */
     public boolean isAllowed(String verb, Selection<?> selection) throws IOException {
-        ObjectNode question = json.createObjectNode()
+        ObjectNode review = json.createObjectNode()
                 .put("apiVersion", "authorization.k8s.io/v1")
                 .put("kind", "SelfSubjectAccessReview");
-        question.putObject("spec")
+        review.putObject("spec")
                 .putObject("resourceAttributes")
                 .put("verb", verb)
                 .put("group", HasMetadata.getGroup(selection.type()))
                 .put("resource", HasMetadata.getPlural(selection.type()))
                 .put("namespace", selection.namespace());
-        String answer = requests.make(client -> client.raw(REVIEWS, "POST", question.toString()));
-        JsonNode status = json.readTree(answer).path("status");
+        String response = requests.make(client -> client.raw(REVIEWS, "POST", review.toString()));
+        JsonNode status = json.readTree(response).path("status");
         return status.path("allowed").asBoolean();
     }
 
-    /** What a role has to allow, and where: {@code nodes at the cluster scope}. */
+    /** Describes the resource and scope of a permission, for example {@code nodes at the cluster scope}. */
     public static String words(Selection<?> selection) {
         String group = HasMetadata.getGroup(selection.type());
         return HasMetadata.getPlural(selection.type())
@@ -109,15 +112,15 @@ public final class WatchRights implements AutoCloseable {
                         : " in the namespace \"" + selection.namespace() + "\"");
     }
 
-    private void after(Duration delay, Runnable task) {
+    private void schedule(Duration delay, Runnable task) {
         try {
             var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
-            LOG.atDebug().log("a right is of no interest any more");
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug().log("skipped a permission check during shutdown");
         }
     }
 
-    /** What has been begun goes on; nothing else begins. */
+    /** Stops checking. Watches that have already started keep running. */
     @Override
     public void close() {
         thread.shutdownNow();

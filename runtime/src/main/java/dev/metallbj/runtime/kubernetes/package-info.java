@@ -1,11 +1,10 @@
 /**
- * Owns the way to the API server: one client, the caches that are filled from it, and what is written besides the programs' own resources
- * (Events, the status of Services).
+ * Provides access to the API server: the client, informer caches, Events and Service status patches.
  *
- * <p>An edge. Threads: one for the client's callbacks, one that starts the caches, a few that write Events while there are some. Listeners are called on the client's
- * callback thread and must not block. Must not know pools, allocation or election.
+ * <p>This package does I/O. Listeners run on the client's callback thread and must not block. Further threads write
+ * Events and check permissions on demand. The package does not know about pools, allocation or the election.
  *
- * <p>Source: behaviour 4; Kubernetes API concepts (list pages, watch, 410 Gone).
+ * <p>Sources: behaviour 4, and Kubernetes API concepts (pagination, watches, 410 Gone).
  */
 @NullMarked
 package dev.metallbj.runtime.kubernetes;

@@ -10,30 +10,30 @@ import java.util.List;
 import java.util.logging.LogManager;
 import org.slf4j.LoggerFactory;
 
-/** Sets the whole process up for JSON logs. Called once by {@code main}, before the first line is logged. */
+/** Configures JSON logging for the process. {@code main} calls it once, before anything is logged. */
 public final class JsonLogging {
 
-    /** The root of our own loggers; everything else is another library's and speaks from warn upwards only. */
-    private static final String OURS = "dev.metallbj";
+    /** The root of this project's loggers. All other loggers belong to libraries, and log only warnings and errors. */
+    private static final String PROJECT_LOGGER = "dev.metallbj";
 
     /**
-     * The first writes a stack per attempt while the API server is away, which our own code says in one line a minute; the second warns of
-     * every version called v1beta1, and MetalLB's are.
+     * Reflector logs a stack trace for each attempt while the API server is down; our code logs one line per minute
+     * instead. VersionUsageUtils warns about every v1beta1 resource, which includes MetalLB's.
      */
-    private static final List<String> SILENT = List.of(
+    private static final List<String> DISABLED_LOGGERS = List.of(
             "io.fabric8.kubernetes.client.informers.impl.cache.Reflector",
             "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils");
 
     private JsonLogging() {}
 
-    /** Logs to standard output from {@code level} upwards. */
+    /** Logs to standard output at {@code level} and above. */
     public static void start(LogLevel level) {
         start(level, System.out);
     }
 
     /**
-     * Logs to a stream. Libraries are held at warn (at debug or less of ours too: they would drown what was asked for), and java.util.logging
-     * is silenced because the JDK would print plain text to standard error.
+     * Logs to a stream. Libraries never log below the warning level, so that they do not flood a debug log.
+     * java.util.logging is disabled, because it would print plain text to standard error.
      */
     public static void start(LogLevel level, OutputStream stream) {
         LogManager.getLogManager().reset();
@@ -41,10 +41,10 @@ public final class JsonLogging {
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(appender(context, stream));
-        Level ours = threshold(level);
-        root.setLevel(ours.isGreaterOrEqual(Level.WARN) ? ours : Level.WARN);
-        context.getLogger(OURS).setLevel(ours);
-        for (String name : SILENT) {
+        Level projectLevel = threshold(level);
+        root.setLevel(projectLevel.isGreaterOrEqual(Level.WARN) ? projectLevel : Level.WARN);
+        context.getLogger(PROJECT_LOGGER).setLevel(projectLevel);
+        for (String name : DISABLED_LOGGERS) {
             context.getLogger(name).setLevel(Level.OFF);
         }
     }

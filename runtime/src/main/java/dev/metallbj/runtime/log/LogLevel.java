@@ -1,6 +1,6 @@
 package dev.metallbj.runtime.log;
 
-/** The values of {@code --log-level}: the least severe level that is written. */
+/** The values of {@code --log-level}. Each names the least severe level that is logged. */
 public enum LogLevel {
     ALL,
     DEBUG,

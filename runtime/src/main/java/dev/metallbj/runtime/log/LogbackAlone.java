@@ -9,8 +9,11 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Logback without its search for a configuration: {@link JsonLogging} is the only one, and the search costs CPU at the start, and four look-ups in all
- * jars. The start scripts name this class in the property {@code slf4j.provider}; who uses this module otherwise gets Logback as usual.
+ * Starts Logback without searching for a configuration file. The search would scan all jars four times at startup, and
+ * {@link JsonLogging} configures Logback anyway.
+ *
+ * <p>The start scripts select this class with the {@code slf4j.provider} property. Without that property, Logback
+ * starts as usual.
  */
 public final class LogbackAlone implements SLF4JServiceProvider {
 
@@ -18,7 +21,7 @@ public final class LogbackAlone implements SLF4JServiceProvider {
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final LogbackMDCAdapter diagnostics = new LogbackMDCAdapter();
 
-    /** Called by SLF4J, once. */
+    /** SLF4J calls this constructor once. */
     public LogbackAlone() {}
 
     @Override
@@ -42,7 +45,7 @@ public final class LogbackAlone implements SLF4JServiceProvider {
         return diagnostics;
     }
 
-    /** The newest of the 2.0 series, as Logback itself says. */
+    /** Returns the same version as Logback's own provider. */
     @Override
     public String getRequestedApiVersion() {
         return "2.0.99";

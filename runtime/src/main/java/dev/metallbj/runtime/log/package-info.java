@@ -1,11 +1,11 @@
 /**
- * Owns the form of the log: one JSON object per line on standard output, with {@code level}, {@code ts} and {@code msg} first and then the
- * key-value pairs of the event in the order in which they were added, without blanks, because users grep for neighbouring keys.
+ * Defines the log format: one JSON object per line on standard output (behaviour 10). The keys {@code level}, {@code
+ * ts} and {@code msg} come first, followed by the event's key-value pairs in the order in which they were added. There
+ * is no whitespace, because users search for adjacent keys.
  *
- * <p>Code logs through slf4j: {@code log.atInfo().addKeyValue("event", "serviceAnnounced").addKeyValue("ips", list).log("...")}. Lines are
- * encoded on the thread that logs. Configured in code, not in XML: that saves 4 MB and 620 classes. Must not know what is logged.
- *
- * <p>Source: behaviour 10.
+ * <p>Code logs through SLF4J, for example {@code log.atInfo().addKeyValue("event", "serviceAnnounced").log("...")}. A
+ * line is encoded on the thread that logs it. Logback is configured in code, which saves 4 MB and 620 classes compared
+ * with XML.
  */
 @NullMarked
 package dev.metallbj.runtime.log;

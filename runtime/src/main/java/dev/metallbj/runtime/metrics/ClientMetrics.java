@@ -1,16 +1,16 @@
 package dev.metallbj.runtime.metrics;
 
-/** The series about the configuration and the objects handled, which controller and speaker both have (behaviour 9). Thread-safe. */
+/** The metrics about the configuration and processed objects that both components export (behaviour 9). Thread-safe. */
 public final class ClientMetrics {
 
     private final Counter updates;
     private final Counter updateErrors;
     private final GaugeFamily configLoaded;
     private final GaugeFamily configStale;
-    private boolean isRefused;
-    private boolean isBgpRefused;
+    private boolean configRejected;
+    private boolean bgpRejected;
 
-    /** Declares the four series, all 0. */
+    /** Declares the four series, with the value 0. */
     public ClientMetrics(Metrics metrics) {
         updates = metrics.counter(
                         "metallb_k8s_client_updates_total", "Number of k8s object updates that have been processed.")
@@ -29,36 +29,36 @@ public final class ClientMetrics {
         configStale.set(0);
     }
 
-    /** One change of an object (Service, Node, pool, ...) was handled, well or not. */
+    /** Counts a processed change to an object, whether or not it succeeded. */
     public void updated() {
         updates.increment();
     }
 
-    /** Handling a change failed and will be tried again, or never will be. */
+    /** Counts a change that could not be processed, whether or not it is retried. */
     public void updateFailed() {
         updateErrors.increment();
     }
 
-    /** The configuration in the cluster was understood and is in force. */
+    /** Records that the latest configuration is valid and in use. */
     public synchronized void configLoaded() {
         configLoaded.set(1);
-        isRefused = false;
-        showStale();
+        configRejected = false;
+        updateStaleGauge();
     }
 
-    /** The configuration in the cluster cannot be used; the last good one, if there is any, stays in force. */
+    /** Records that the latest configuration is invalid. The last valid one, if any, stays in use. */
     public synchronized void configRefused() {
-        isRefused = true;
-        showStale();
+        configRejected = true;
+        updateStaleGauge();
     }
 
-    /** Whether one of BGP's objects cannot be used; they are judged apart from the pools. */
+    /** Records whether a BGP resource is invalid. BGP resources are validated separately from the pools. */
     public synchronized void bgpRefused(boolean refused) {
-        isBgpRefused = refused;
-        showStale();
+        bgpRejected = refused;
+        updateStaleGauge();
     }
 
-    private void showStale() {
-        configStale.set(isRefused || isBgpRefused ? 1 : 0);
+    private void updateStaleGauge() {
+        configStale.set(configRejected || bgpRejected ? 1 : 0);
     }
 }

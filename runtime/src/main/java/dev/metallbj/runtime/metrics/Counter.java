@@ -2,7 +2,7 @@ package dev.metallbj.runtime.metrics;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One counter. Few threads write one (a capture thread per interface), so a single atomic word is enough. Thread-safe, never allocates. */
+/** A counter that never allocates. It has few writers, so a single atomic value is enough. Thread-safe. */
 public final class Counter {
 
     private final AtomicLong count = new AtomicLong();
@@ -14,16 +14,12 @@ public final class Counter {
         count.getAndIncrement();
     }
 
-    /**
-     * Adds several.
-     *
-     * @param amount 0 or more
-     */
+    /** Adds a non-negative amount. */
     public void add(long amount) {
         count.getAndAdd(amount);
     }
 
-    /** The count since the program started. */
+    /** Returns the count since this counter was created. */
     public long value() {
         return count.get();
     }

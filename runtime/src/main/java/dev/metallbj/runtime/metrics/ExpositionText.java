@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scrape in text format 0.0.4, read back: the tests, the demo and the benchmarks look at what Prometheus would see. Comments that are neither HELP
- * nor TYPE are skipped. Histograms are read as the single series they are made of. Immutable.
+ * A parsed scrape in text format 0.0.4, for tests, the demo and benchmarks. Comments other than HELP and TYPE are
+ * skipped, and a histogram is read as its individual series. Immutable.
  */
 public final class ExpositionText {
 
@@ -22,17 +22,17 @@ public final class ExpositionText {
     private ExpositionText() {}
 
     /**
-     * Reads a scrape.
+     * Parses a scrape.
      *
-     * @throws IllegalArgumentException with the line, when it is no legal exposition: a malformed line, a series or a comment twice, or the series
-     *     of one name not in one block
+     * @throws IllegalArgumentException if a line is malformed, a series or comment is repeated, or the series of one
+     *     name are not adjacent
      */
     public static ExpositionText parse(String text) {
         ExpositionText parsed = new ExpositionText();
         Set<String> closed = new HashSet<>();
         String open = "";
         for (String line : text.split("\n", -1)) {
-            String name = parsed.block(parsed.line(line));
+            String name = parsed.familyName(parsed.line(line));
             if (!name.isEmpty() && !name.equals(open)) {
                 require(closed.add(name), "its series are not in one block", line);
                 open = name;
@@ -41,34 +41,33 @@ public final class ExpositionText {
         return parsed;
     }
 
-    /** The names of all series, in order, each once. */
+    /** Returns the distinct names of all series, in order. */
     public Set<String> names() {
         Set<String> names = new LinkedHashSet<>();
-        series.keySet().forEach(one -> names.add(name(one)));
+        series.keySet().forEach(sample -> names.add(name(sample)));
         return names;
     }
 
-    /** How many series there are. */
+    /** Returns the number of series. */
     public int size() {
         return series.size();
     }
 
     /**
-     * The value of one series.
+     * Returns the value of a series, or NaN if it does not exist.
      *
-     * @param one its name and labels as scraped, for example {@code a{ip="198.51.100.1"}}
-     * @return NaN when there is none
+     * @param sample the name and labels as they appear in the scrape, for example {@code a{ip="198.51.100.1"}}
      */
-    public double value(String one) {
-        return series.getOrDefault(one, Double.NaN);
+    public double value(String sample) {
+        return series.getOrDefault(sample, Double.NaN);
     }
 
-    /** All series, name and labels to value, in the order of the text. */
+    /** Returns the values of all series, keyed by name and labels. */
     public Map<String, Double> series() {
         return Map.copyOf(series);
     }
 
-    /** The part about names that begin with a prefix. */
+    /** Returns the families whose names start with a prefix. */
     public ExpositionText only(String prefix) {
         ExpositionText part = new ExpositionText();
         copy(help, part.help, prefix);
@@ -77,7 +76,9 @@ public final class ExpositionText {
         return part;
     }
 
-    /** What has to change to make this text say the same as {@code wanted}: comments first, then series; empty when they agree. Order is of no matter. */
+    /**
+     * Lists the differences from {@code wanted}, first in the comments and then in the series. Line order is ignored.
+     */
     public List<String> differencesFrom(ExpositionText wanted) {
         List<String> differences = new ArrayList<>();
         compare(differences, "HELP \"%s\"", "\"%s\"", wanted.help, help);
@@ -86,8 +87,8 @@ public final class ExpositionText {
         return differences;
     }
 
-    /** The name under which a series is declared: a histogram is made of several. */
-    private String block(String name) {
+    /** Returns the family name of a series, which differs from the series name for histograms. */
+    private String familyName(String name) {
         for (String suffix : List.of("_bucket", "_sum", "_count")) {
             String declared = name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : name;
             if ("histogram".equals(types.get(declared))) {
@@ -97,7 +98,7 @@ public final class ExpositionText {
         return name;
     }
 
-    /** Returns the name when the line is a series, else nothing. */
+    /** Parses a line. Returns the series name, or an empty string if the line is not a sample. */
     private String line(String line) {
         if (line.startsWith("# HELP ") || line.startsWith("# TYPE ")) {
             comment(line);
@@ -109,9 +110,9 @@ public final class ExpositionText {
         int labels = line.indexOf('{');
         int end = labels < 0 ? line.indexOf(' ') : line.indexOf("} ", labels) + 1;
         require(end > 0, "want name, labels and value", line);
-        String one = line.substring(0, end);
-        require(series.put(one, number(line, line.substring(end + 1))) == null, "a series twice", line);
-        return name(one);
+        String sample = line.substring(0, end);
+        require(series.put(sample, number(line, line.substring(end + 1))) == null, "a series twice", line);
+        return name(sample);
     }
 
     private void comment(String line) {
@@ -128,14 +129,14 @@ public final class ExpositionText {
                 case "-Inf" -> Double.NEGATIVE_INFINITY;
                 default -> Double.parseDouble(text);
             };
-        } catch (NumberFormatException malformed) {
-            throw new IllegalArgumentException("want a number in: " + line, malformed);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("want a number in: " + line, e);
         }
     }
 
-    private static String name(String one) {
-        int labels = one.indexOf('{');
-        return labels < 0 ? one : one.substring(0, labels);
+    private static String name(String sample) {
+        int labels = sample.indexOf('{');
+        return labels < 0 ? sample : sample.substring(0, labels);
     }
 
     private static <V> void copy(Map<String, V> from, Map<String, V> to, String prefix) {

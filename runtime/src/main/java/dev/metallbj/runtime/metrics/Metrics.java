@@ -75,7 +75,7 @@ public final class Metrics {
                 .set(1, component, Runtime.version().toString(), version);
     }
 
-    /** Runs the task at the start of every scrape, on the scrape's thread. For series that are costly to keep current. */
+    /** Runs a task on the scrape's thread before each scrape, to update series that are costly to keep current. */
     public void beforeScrape(Runnable task) {
         refreshers.add(task);
     }

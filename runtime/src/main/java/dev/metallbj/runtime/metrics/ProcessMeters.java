@@ -11,8 +11,8 @@ import java.lang.management.RuntimeMXBean;
 import java.lang.management.ThreadMXBean;
 
 /**
- * The few series about the process itself that dashboards expect, under their usual names. Micrometer's own binders would add a hundred, and
- * listeners with them.
+ * Registers the process and JVM metrics that dashboards expect, under their usual names. Micrometer's own binders would
+ * add about a hundred series and several listeners.
  */
 final class ProcessMeters {
 

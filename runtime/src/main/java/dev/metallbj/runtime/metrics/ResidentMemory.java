@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The memory of this process as the kernel counts it against a limit, nearly; proc(5), "VmRSS". */
+/** Reads the resident set size of this process, which is {@code VmRSS} in proc(5). */
 final class ResidentMemory {
 
     private static final Path STATUS = Path.of("/proc/self/status");
@@ -13,7 +13,7 @@ final class ResidentMemory {
 
     private ResidentMemory() {}
 
-    /** Now; NaN where there is no such file. */
+    /** Returns the current size, or NaN if it is not available. */
     static double bytes() {
         try {
             for (String line : Files.readAllLines(STATUS)) {
@@ -23,8 +23,8 @@ final class ResidentMemory {
                                     .strip());
                 }
             }
-        } catch (IOException | NumberFormatException elsewhere) {
-            // Not Linux: there is nothing to say.
+        } catch (IOException | NumberFormatException e) {
+            // This is not Linux.
         }
         return Double.NaN;
     }

@@ -6,46 +6,55 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Daemon threads for work that waits in a line without a limit; whoever fills the line has to bound it. Any thread. */
+/**
+ * Creates executors with named daemon threads. Their queues are unbounded, so callers must limit what they submit.
+ * Thread-safe.
+ */
 public final class WorkThreads {
-    /** A thread without work ends after so long: work seldom comes alone. */
-    private static final long IDLE_SECONDS = 10;
+    /** An idle thread waits this long before it exits, because tasks often come in bursts. */
+    private static final long KEEP_ALIVE_SECONDS = 10;
 
     private WorkThreads() {}
 
     /**
-     * Threads only while there is work.
+     * Creates a pool whose threads exit when they are idle.
      *
-     * @param name of all of them
-     * @param most at the same time
+     * @param name the name of all its threads
      */
-    public static ThreadPoolExecutor onDemand(String name, int most) {
+    public static ThreadPoolExecutor onDemand(String name, int maxThreads) {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemon(name));
+                maxThreads,
+                maxThreads,
+                KEEP_ALIVE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                daemon(name));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }
 
-    /** One thread that also does things later; it is there only while something is to be done, at once or later. */
+    /** Creates a scheduler whose single thread exits when no task is running or scheduled. */
     public static ScheduledThreadPoolExecutor scheduledOnDemand(String name) {
         ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, daemon(name));
-        thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        thread.setKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
         thread.allowCoreThreadTimeOut(true);
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return thread;
     }
 
-    /** One thread from the first task on, for work that comes all the time. */
+    /**
+     * Creates an executor with one thread that starts with the first task and never exits. Use it for frequent tasks.
+     */
     public static ThreadPoolExecutor lasting(String name) {
         return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemon(name));
     }
 
     private static ThreadFactory daemon(String name) {
         return task -> {
-            Thread made = new Thread(task, name);
-            made.setDaemon(true);
-            return made;
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
         };
     }
 }

@@ -142,7 +142,7 @@ class ClusterAccessTest {
 
     @Test
     void aBoundedNumberIsRemembered() {
-        RememberedTokens<String> tokens = new RememberedTokens<>(3);
+        DecisionCache<String> tokens = new DecisionCache<>(3);
         for (int i = 0; i < 100; i++) {
             tokens.put(TokenHash.of("token-" + i), "d", 0, 10, 10);
         }

@@ -34,7 +34,7 @@ final class Certificates {
     /** A new identity with an EC key. */
     static TlsIdentity make(Path folder, String name) throws IOException, GeneralSecurityException {
         write(folder, make("EC", name), "EC", "pkcs8");
-        return new CertificateFolder(folder).get().orElseThrow();
+        return new CertificateDirectory(folder).get().orElseThrow();
     }
 
     private static void write(Path folder, Pair pair, String algorithm, String format) throws IOException {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.runtime.http.OpenConnections.Standing;
+import dev.metallbj.runtime.http.OpenConnections.Phase;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ class OpenConnectionsTest {
 
     private final class Guest implements OpenConnections.Connection {
         private final String name;
-        private final Standing standing;
+        private final Phase phase;
         private final long since = clock++;
 
-        Guest(String name, Standing standing) {
+        Guest(String name, Phase phase) {
             this.name = name;
-            this.standing = standing;
+            this.phase = phase;
         }
 
         @Override
@@ -38,8 +38,8 @@ class OpenConnectionsTest {
         }
 
         @Override
-        public Standing standing() {
-            return standing;
+        public Phase phase() {
+            return phase;
         }
 
         @Override
@@ -48,24 +48,24 @@ class OpenConnectionsTest {
         }
 
         @Override
-        public void cut() {
+        public void close() {
             cut.add(name);
         }
     }
 
-    private boolean add(String name, Standing standing) {
-        return open.add(new Guest(name, standing));
+    private boolean add(String name, Phase phase) {
+        return open.add(new Guest(name, phase));
     }
 
     @Test
     void whoHasTheMostPaysWithTheOldestThatHasNotAsked() {
-        add("a1", Standing.KNOWN);
-        add("a2", Standing.NEW);
-        add("a3", Standing.NEW);
-        add("b1", Standing.NEW);
-        assertTrue(add("c1", Standing.NEW));
+        add("a1", Phase.IDLE);
+        add("a2", Phase.NEW);
+        add("a3", Phase.NEW);
+        add("b1", Phase.NEW);
+        assertTrue(add("c1", Phase.NEW));
         assertEquals(List.of("a2"), cut);
-        assertTrue(add("a4", Standing.NEW), "the client's own newest is let in");
+        assertTrue(add("a4", Phase.NEW), "the client's own newest is let in");
         assertEquals(List.of("a2", "a3"), cut);
         assertEquals(4, open.size());
     }
@@ -73,25 +73,25 @@ class OpenConnectionsTest {
     @Test
     void whatIsBeingAnsweredEndsOnlyForOthers() {
         for (String name : List.of("a1", "a2", "a3", "a4")) {
-            add(name, Standing.ANSWERED);
+            add(name, Phase.ACTIVE);
         }
-        assertFalse(add("a5", Standing.NEW));
+        assertFalse(add("a5", Phase.NEW));
         assertEquals(List.of("a5"), cut);
-        assertTrue(add("b1", Standing.NEW));
+        assertTrue(add("b1", Phase.NEW));
         assertEquals(List.of("a5", "a1"), cut);
     }
 
     @Test
     void whoIsGoneTakesNoPlace() {
-        Guest first = new Guest("a1", Standing.NEW);
+        Guest first = new Guest("a1", Phase.NEW);
         open.add(first);
         for (String name : List.of("a2", "a3", "a4")) {
-            add(name, Standing.NEW);
+            add(name, Phase.NEW);
         }
         open.remove(first);
-        add("a5", Standing.NEW);
+        add("a5", Phase.NEW);
         assertEquals(List.of(), cut);
-        open.cutAll();
+        open.closeAll();
         assertEquals(List.of("a2", "a3", "a4", "a5"), cut);
         assertEquals(0, open.size());
     }

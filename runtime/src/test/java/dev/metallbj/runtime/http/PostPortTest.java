@@ -68,7 +68,7 @@ class PostPortTest {
     @BeforeAll
     static void callOnce(@TempDir Path folder) throws Exception {
         Certificates.write(folder, "EC", "pkcs8");
-        Optional<TlsIdentity> identity = new CertificateFolder(folder).get();
+        Optional<TlsIdentity> identity = new CertificateDirectory(folder).get();
         idle = open(IDLE, () -> identity);
         call(idle);
         assertNotEquals(0, threadsOfTheIdle());
@@ -82,7 +82,7 @@ class PostPortTest {
     @BeforeEach
     void open() throws Exception {
         Certificates.write(folder, "EC", "pkcs8");
-        identity.set(new CertificateFolder(folder).get());
+        identity.set(new CertificateDirectory(folder).get());
         port = open("webhook-port", identity::get);
         call();
     }

@@ -95,7 +95,7 @@ class RequestParserFuzzTest {
                             head.waitsToContinue())
                     .toString();
             return new Result(200, summary, new String(body, StandardCharsets.ISO_8859_1), in.available());
-        } catch (HttpProblem e) {
+        } catch (InvalidRequestException e) {
             return new Result(e.status(), "", "", 0);
         } catch (EOFException e) {
             return new Result(0, "", "", 0);

@@ -40,7 +40,7 @@ class SecureMetricsTest {
 
     @Test
     void aClientThatTrustsTheCertificateAcceptsItAtEachNameAndAddress() throws Exception {
-        TlsIdentity own = new OwnCertificate().get().orElseThrow();
+        TlsIdentity own = new SelfSignedCertificate().get().orElseThrow();
         TlsSettings settings = new TlsSettings(List.of("TLSv1.3", "TLSv1.2"), List.of(), List.of());
         ServerTls tls = ServerTls.of(() -> Optional.of(own), settings);
         try (HttpPort port = MetricsHttp.open(0, metrics, tls, _ -> new Decision.Allowed());
@@ -55,7 +55,7 @@ class SecureMetricsTest {
 
     @Test
     void theCertificateIsForThisMachineAndHoldsWhateverTheClockSays() throws Exception {
-        OwnCertificate source = new OwnCertificate();
+        SelfSignedCertificate source = new SelfSignedCertificate();
         X509Certificate certificate = source.get().orElseThrow().certificate();
         assertSame(certificate, source.get().orElseThrow().certificate(), "made once");
         certificate.verify(certificate.getPublicKey());

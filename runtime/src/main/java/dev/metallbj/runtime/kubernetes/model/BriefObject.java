@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
 
 /**
- * What the objects share of which there are thousands: of their metadata only what somebody reads is kept, and the client's form of it is made when the
- * client asks. The setters are for the deserialiser only; afterwards nobody changes an object but the cache, before it shows it to anybody. Each class has
- * to say {@code JsonDeserializer.None}, as {@link SlimObject} explains.
+ * The base class for resources with thousands of objects. It keeps only the metadata in use, and builds fabric8's
+ * {@link ObjectMeta} on demand.
+ *
+ * <p>Only the deserializer and the cache modify an object, before it is published. Each subclass must declare {@code
+ * JsonDeserializer.None}, as {@link SlimObject} explains.
  */
 public abstract class BriefObject implements HasMetadata {
 
@@ -17,35 +19,40 @@ public abstract class BriefObject implements HasMetadata {
     private String namespace = "";
     private long version = OPAQUE;
 
-    /** Where it is not a number. */
+    /** The resourceVersion, if it is not a number. */
     private String opaqueVersion = "";
 
-    /** {@code namespace/name}, or {@code name} of a cluster-wide object: always the same text, which caches may keep. */
+    /**
+     * Returns {@code namespace/name}, or {@code name} if cluster-scoped. The instance is stable, so caches can share
+     * it.
+     */
     public final String key() {
         return key;
     }
 
-    /** Empty for a cluster-wide object. */
+    /** Returns the namespace, which is empty for a cluster-scoped object. */
     public final String namespace() {
         return namespace;
     }
 
-    /** Its name in the namespace. */
+    /** Returns the object's name. */
     public String name() {
         return namespace.isEmpty() ? key : key.substring(namespace.length() + 1);
     }
 
-    /** {@code metadata.resourceVersion}; empty when the API server has not seen the object yet. */
+    /** Returns {@code metadata.resourceVersion}, which is empty if the object has not been stored yet. */
     public final String resourceVersion() {
         return version == OPAQUE ? opaqueVersion : Long.toString(version);
     }
 
-    /** The same as a revision of the store, which grows with each change of any object; 0 where it is not a number. */
+    /**
+     * Returns the resourceVersion as a number, which grows with each change to any object, or 0 if it is not a number.
+     */
     public final long revision() {
         return Math.max(version, 0);
     }
 
-    /** Made anew by each call: changing it has no effect. */
+    /** Returns a new copy on each call, so changing the result has no effect. */
     @Override
     public ObjectMeta getMetadata() {
         ObjectMeta metadata = new ObjectMeta();
@@ -68,7 +75,7 @@ public abstract class BriefObject implements HasMetadata {
         setResourceVersion(Compact.text(metadata.getResourceVersion()));
     }
 
-    /** Every API server counts; as a text the number would take 48 bytes. */
+    /** Stores the resourceVersion as a number if possible, because a string would take 48 bytes. */
     private void setResourceVersion(String text) {
         version = number(text);
         opaqueVersion = version == OPAQUE ? text : "";
@@ -78,24 +85,24 @@ public abstract class BriefObject implements HasMetadata {
         try {
             long number = Long.parseLong(text);
             return number >= 0 && Long.toString(number).equals(text) ? number : OPAQUE;
-        } catch (NumberFormatException opaque) {
+        } catch (NumberFormatException e) {
             return OPAQUE;
         }
     }
 
-    /** No effect: the class says which version it is. */
+    /** Has no effect, because the class determines the API version. */
     @Override
     public void setApiVersion(String version) {}
 
     /**
-     * Takes the texts of an earlier state of the same object where they are the same: those are kept elsewhere already, and a second copy of each would
-     * stay with this one. To be called before anybody else sees this object.
+     * Reuses the equal strings of this object's previous version, which other data structures already refer to. Must be
+     * called before this object is published.
      */
     public void adopt(BriefObject before) {
         key = same(key, before.key);
     }
 
-    /** The older of two equal values. */
+    /** Returns {@code before} if the values are equal, and otherwise {@code value}. */
     static <V> V same(V value, V before) {
         return Objects.equals(value, before) ? before : value;
     }

@@ -3,25 +3,25 @@ package dev.metallbj.runtime.kubernetes.model;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
- * One backend.
+ * An endpoint of a Service.
  *
- * @param nodeName the node it runs on; empty when unknown
- * @param conditions whether it takes traffic
+ * @param nodeName the endpoint's node, or empty if it is unknown
+ * @param conditions whether the endpoint accepts traffic
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Endpoint(String nodeName, EndpointConditions conditions) {
 
-    /** Whether traffic may go to it: ready, or ready unset, or serving (behaviour 5.1). */
+    /** Returns whether the endpoint is ready or serving (behaviour 5.1). */
     public boolean canServe() {
         return conditions.canServe();
     }
 
-    /** Whether it is ready, or does not say: one that is ending may still serve, and is not. */
+    /** Returns whether {@code ready} is true or unset. A terminating endpoint may be serving, but is not ready. */
     public boolean isReady() {
         return conditions.isReady();
     }
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public Endpoint {
         nodeName = Compact.text(nodeName);
         conditions = Compact.conditions(conditions);

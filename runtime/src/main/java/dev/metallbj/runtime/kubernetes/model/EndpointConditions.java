@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a backend; null = not said.
+ * The conditions of an endpoint. A condition that is unset is null.
  *
- * @param ready takes new connections
- * @param serving takes traffic, even if it is terminating
- * @param terminating is being deleted
+ * @param ready the endpoint accepts new connections
+ * @param serving the endpoint accepts traffic, even if it is terminating
+ * @param terminating the endpoint's Pod is being deleted
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record EndpointConditions(
@@ -16,15 +16,15 @@ public record EndpointConditions(
         @Nullable Boolean serving,
         @Nullable Boolean terminating) {
 
-    /** Nothing said. */
+    /** No condition is set. */
     public static final EndpointConditions UNKNOWN = new EndpointConditions(null, null, null);
 
-    /** Ready, or ready unset. */
+    /** Returns whether {@code ready} is true or unset. */
     public boolean isReady() {
         return ready == null || ready;
     }
 
-    /** Ready, or ready unset, or serving (behaviour 5.1). */
+    /** Returns whether the endpoint is ready or serving (behaviour 5.1). */
     public boolean canServe() {
         return isReady() || (serving != null && serving);
     }

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the backends of a Service, summed up: the nodes on which one can take traffic. The backends themselves, of which there are up to 100, are
- * dropped while they are read.
+ * A summary of an EndpointSlice: the nodes that have a usable endpoint. The individual endpoints, up to 100 of them,
+ * are dropped during deserialization.
  */
 @Group("discovery.k8s.io")
 @Version("v1")
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public final class EndpointSlice extends BriefObject implements Namespaced {
 
-    /** The label whose value is the name of the Service, in the slice's namespace. */
+    /** The label that names the slice's Service. */
     public static final String SERVICE_NAME = "kubernetes.io/service-name";
 
     private String service = "";
@@ -60,26 +60,26 @@ public final class EndpointSlice extends BriefObject implements Namespaced {
             }
         }
         servingNodes = Compact.shared(Set.copyOf(nodes));
-        // Mostly the same, and then one object.
+        // The sets are usually equal, and then share one instance.
         readyNodes = ready.equals(nodes) ? servingNodes : Compact.shared(Set.copyOf(ready));
     }
 
-    /** namespace/name of the Service these backends belong to; empty when nobody said. */
+    /** Returns the Service's {@code namespace/name}, or an empty string if the label is missing. */
     public String service() {
         return service;
     }
 
-    /** Whether at least one backend can take traffic ({@link Endpoint#canServe}). */
+    /** Returns whether any endpoint can serve traffic ({@link Endpoint#canServe}). */
     public boolean anyServing() {
         return anyServing;
     }
 
-    /** Names of the nodes with such a backend; some backends name no node. */
+    /** Returns the nodes with an endpoint that can serve traffic. Endpoints without a node name are not included. */
     public Set<String> servingNodes() {
         return servingNodes;
     }
 
-    /** Those of them with a backend that is ready, not only still serving while it ends. */
+    /** Returns the nodes with a ready endpoint, which excludes terminating endpoints that still serve. */
     public Set<String> readyNodes() {
         return readyNodes;
     }

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A Lease: which process leads. */
+/** A Lease, which records the current leader. */
 @Group("coordination.k8s.io")
 @Version("v1")
 @Kind("Lease")

@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** A node: labels, cordon, network state and addresses. */
+/** A Node, with only its labels, cordon state, conditions and addresses. */
 @Group("")
 @Version("v1")
 @Kind("Node")
@@ -41,7 +41,10 @@ public final class Node extends SlimObject {
         this.status = status;
     }
 
-    /** Its own, by which Kubernetes knows it: the first {@code InternalIP} of each family. Some cloud providers list those of load balancers after them. */
+    /**
+     * Returns the node's primary IPs: the first {@code InternalIP} of each family. Some cloud providers list load
+     * balancer IPs after them.
+     */
     public List<IpAddress> ownAddresses() {
         Map<IpFamily, IpAddress> first = new EnumMap<>(IpFamily.class);
         for (NodeAddress address : status.addresses()) {
@@ -52,11 +55,11 @@ public final class Node extends SlimObject {
         return List.copyOf(first.values());
     }
 
-    /** Whether the condition of this type is {@code True}; {@code Unknown} or none is not. */
+    /** Returns whether the condition of this type exists and has the status {@code True}. */
     public boolean isTrue(String condition) {
-        for (Condition one : status.conditions()) {
-            if (one.type().equals(condition)) {
-                return one.status().equals("True");
+        for (Condition candidate : status.conditions()) {
+            if (candidate.type().equals(condition)) {
+                return candidate.status().equals("True");
             }
         }
         return false;

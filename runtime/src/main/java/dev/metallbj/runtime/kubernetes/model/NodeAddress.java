@@ -3,15 +3,15 @@ package dev.metallbj.runtime.kubernetes.model;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
- * One address of a node.
+ * An address of a Node.
  *
- * @param type {@code InternalIP}, {@code ExternalIP}, {@code Hostname}
- * @param address its text
+ * @param type {@code InternalIP}, {@code ExternalIP} or {@code Hostname}
+ * @param address an IP address or a name
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeAddress(String type, String address) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public NodeAddress {
         type = Compact.text(type);
         address = Compact.text(address);

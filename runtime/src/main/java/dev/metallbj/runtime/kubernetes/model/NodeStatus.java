@@ -4,18 +4,18 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * The state of a node.
+ * The status of a Node.
  *
- * @param conditions only {@code NetworkUnavailable} and {@code Ready}: the others change with every heartbeat
- * @param addresses of the node
+ * @param conditions only {@code NetworkUnavailable} and {@code Ready}, because the others change with every heartbeat
+ * @param addresses the node's addresses
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeStatus(List<Condition> conditions, List<NodeAddress> addresses) {
 
-    /** Nothing said. */
+    /** The status with no fields set. */
     public static final NodeStatus EMPTY = new NodeStatus(List.of(), List.of());
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public NodeStatus {
         conditions = Compact.nodeConditions(conditions);
         addresses = Compact.list(addresses);

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A Pod, as far as finding speakers goes. */
+/** A Pod, with only the fields that are needed to find speakers. */
 @Group("")
 @Version("v1")
 @Kind("Pod")

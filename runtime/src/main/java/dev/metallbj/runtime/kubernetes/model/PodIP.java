@@ -2,15 +2,11 @@ package dev.metallbj.runtime.kubernetes.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
-/**
- * One address of a Pod.
- *
- * @param ip its text
- */
+/** An IP address of a Pod. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PodIP(String ip) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public PodIP {
         ip = Compact.text(ip);
     }

@@ -4,32 +4,32 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * What is wanted of a Pod.
+ * The spec of a Pod.
  *
- * @param nodeName the node it is bound to; empty before
- * @param containers only their images
+ * @param nodeName the Pod's node, or empty if it has not been scheduled
+ * @param containers only their names and images
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PodSpec(String nodeName, List<Container> containers) {
 
-    /** Nothing said. */
+    /** The spec with no fields set. */
     public static final PodSpec EMPTY = new PodSpec("", List.of());
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public PodSpec {
         nodeName = Compact.text(nodeName);
         containers = Compact.list(containers);
     }
 
-    /** The tag of the image of the container of this name, or of the first one if there is none; empty without a tag. */
+    /** Returns the image tag of the named container, or else of the first one. It is empty if the image has no tag. */
     public String tag(String container) {
         String image = containers.isEmpty() ? "" : containers.getFirst().image();
-        for (Container one : containers) {
-            if (one.name().equals(container)) {
-                image = one.image();
+        for (Container candidate : containers) {
+            if (candidate.name().equals(container)) {
+                image = candidate.image();
             }
         }
-        // What follows the last colon of the last part, so neither a registry's port nor a digest.
+        // The tag follows the last colon of the last path segment, which excludes a registry's port and a digest.
         int digest = image.indexOf('@');
         String name = digest < 0 ? image : image.substring(0, digest);
         int colon = name.lastIndexOf(':');

@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 
 /**
- * What all slim objects share. The setters are for the deserialiser only; afterwards nobody changes an object. Each class has to say
- * {@code JsonDeserializer.None}: otherwise it inherits the client's deserialiser, which looks the class up by kind in a table we leave empty.
+ * The base class of the slim models. Only the deserializer calls the setters.
+ *
+ * <p>Each subclass must declare {@code JsonDeserializer.None}. Otherwise it inherits fabric8's deserializer, which
+ * looks up the class by kind in a registry that this project does not fill.
  */
 public abstract class SlimObject implements HasMetadata {
 
@@ -21,7 +23,7 @@ public abstract class SlimObject implements HasMetadata {
         this.metadata = metadata;
     }
 
-    /** No effect: the class says which version it is. */
+    /** Has no effect, because the class determines the API version. */
     @Override
     public void setApiVersion(String version) {}
 }

@@ -3,11 +3,11 @@ package dev.metallbj.runtime.kubernetes.model;
 import java.util.UUID;
 
 /**
- * A {@code metadata.uid}: two numbers in place of a text of 36 letters, which would take 72 bytes for each object.
+ * A {@code metadata.uid}, stored as two numbers. The 36-character string would take 72 bytes per object.
  *
  * @param high the upper 64 bits of a UUID
  * @param low the lower 64 bits
- * @param text where it is none, in the form in which Kubernetes writes it; else empty
+ * @param text the original string if it is not a canonical UUID, and otherwise empty
  */
 record Uid(long high, long low, String text) {
 
@@ -17,13 +17,13 @@ record Uid(long high, long low, String text) {
             if (uuid.toString().equals(text)) {
                 return new Uid(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits(), "");
             }
-        } catch (IllegalArgumentException other) {
-            // As it is, then.
+        } catch (IllegalArgumentException e) {
+            // Keep the original string.
         }
         return new Uid(0, 0, text);
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the original string. */
     @Override
     public String toString() {
         boolean isNone = high == 0 && low == 0;

@@ -1,8 +1,9 @@
 /**
- * Owns slim forms of the Kubernetes objects that both programs read by the thousand: only the fields used (behaviour 2 to 6), immutable records
- * inside, absent lists empty and absent texts {@code ""}. They are for reading: what is written back is always a patch, never one of these.
+ * Slim models of the Kubernetes resources that the components cache in large numbers. They have only the fields in use
+ * (behaviour 2 to 6). Absent lists and strings are empty, not null.
  *
- * <p>Pure data, no thread. Must not know the client. Source: Kubernetes API reference v1.34.
+ * <p>The models are only for reading; writes are always patches. This package is pure and does not depend on the
+ * client. Source: Kubernetes API reference v1.34.
  */
 @NullMarked
 package dev.metallbj.runtime.kubernetes.model;

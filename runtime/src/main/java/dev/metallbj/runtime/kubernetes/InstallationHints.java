@@ -8,58 +8,62 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a person can do about a request that the API server refused because the installation is incomplete: a role without the verb, a custom resource
- * that is not defined. The API server's own words name the first one and only say "Not Found" for the second.
+ * Suggests a fix for a request that failed because the installation lacks an RBAC permission or a CRD. For a missing
+ * CRD, the API server's own message is only "Not Found".
  */
-final class Advice {
+final class InstallationHints {
 
-    /** Where the messages of Kubernetes name who may not do what; the last part is a namespace or the whole cluster. */
+    /** Matches the API server's message for a denied request: the user, verb, resource, API group and scope. */
     private static final Pattern FORBIDDEN = Pattern.compile(
             "User \"([^\"]+)\" cannot (\\S+) resource \"([^\"]+)\" in API group \"([^\"]*)\" (in the namespace \"[^\"]+\"|at the cluster scope)");
 
-    /** A list or a creation; a name after the plural would mean that only the object is not there. */
-    private static final Pattern OURS =
+    /**
+     * Matches the URL of a list or create request. With an object name, a 404 would only mean that the object is
+     * missing.
+     */
+    private static final Pattern METALLB_COLLECTION =
             Pattern.compile("/apis/(metallb\\.io)/v1beta1/(?:namespaces/[^/]+/)?([a-z0-9]+)[?.]");
 
-    private static final String ACCOUNT = "system:serviceaccount:";
+    private static final String SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
-    private Advice() {}
+    private InstallationHints() {}
 
-    /** One sentence that names what is missing and how it comes; empty for any other failure. */
+    /** Returns a message that names what is missing and how to install it, or empty for any other failure. */
     static Optional<String> of(KubernetesClientException failed) {
         String message = Objects.requireNonNullElse(failed.getMessage(), "");
         return switch (failed.getCode()) {
-            case HttpURLConnection.HTTP_FORBIDDEN -> role(message);
-            case HttpURLConnection.HTTP_NOT_FOUND -> definition(message);
+            case HttpURLConnection.HTTP_FORBIDDEN -> missingPermission(message);
+            case HttpURLConnection.HTTP_NOT_FOUND -> missingCrd(message);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<String> role(String message) {
-        Matcher words = FORBIDDEN.matcher(message);
-        if (!words.find()) {
+    private static Optional<String> missingPermission(String message) {
+        Matcher denial = FORBIDDEN.matcher(message);
+        if (!denial.find()) {
             return Optional.empty();
         }
-        String user = words.group(1);
-        String verb = words.group(2);
-        String resource = words.group(3) + (words.group(4).isEmpty() ? "" : "." + words.group(4));
-        String who = user.startsWith(ACCOUNT)
-                ? "the service account " + user.substring(ACCOUNT.length()).replace(':', '/')
+        String user = denial.group(1);
+        String verb = denial.group(2);
+        String resource = denial.group(3) + (denial.group(4).isEmpty() ? "" : "." + denial.group(4));
+        String subject = user.startsWith(SERVICE_ACCOUNT_PREFIX)
+                ? "the service account "
+                        + user.substring(SERVICE_ACCOUNT_PREFIX.length()).replace(':', '/')
                 : "the user " + user;
         return Optional.of("RBAC: "
-                + who
+                + subject
                 + " is not allowed to "
                 + verb
                 + " "
                 + resource
                 + " "
-                + words.group(5)
+                + denial.group(5)
                 + "; bind it to a role that allows this (the chart creates all roles with"
                 + " rbac.create=true). Check: kubectl auth can-i "
                 + verb
                 + " "
                 + resource
-                + scope(words.group(5))
+                + scope(denial.group(5))
                 + " --as="
                 + user);
     }
@@ -70,8 +74,8 @@ final class Advice {
                 : " -A";
     }
 
-    private static Optional<String> definition(String message) {
-        Matcher request = OURS.matcher(message);
+    private static Optional<String> missingCrd(String message) {
+        Matcher request = METALLB_COLLECTION.matcher(message);
         if (!request.find()) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class MetadataSieveTest {
+class MetadataFilterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
 
@@ -38,14 +38,14 @@ class MetadataSieveTest {
                 "{\"metadata\": {\"continue\": \"c\", \"annotations\": {\"x\": \"stays\"}}, \"items\": [%s, {\"metadata\": {}}, %s]}";
         assertEquals(
                 JSON.readTree(list.formatted(LEFT, LEFT)),
-                JSON.readTree(sieved(MetadataSieve.ofList(), list.formatted(OBJECT, OBJECT), 1)));
+                JSON.readTree(sieved(MetadataFilter.ofList(), list.formatted(OBJECT, OBJECT), 1)));
     }
 
     @Test
     void ownersStayWhereTheyAreRead() throws IOException {
         String line =
                 "{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"managedFields\":[{}],\"ownerReferences\":[{\"uid\":\"u\"}]}}}";
-        JsonNode metadata = JSON.readTree(sieved(MetadataSieve.ofWatch().withOwners(), line, 7))
+        JsonNode metadata = JSON.readTree(sieved(MetadataFilter.ofWatch().withOwners(), line, 7))
                 .at("/object/metadata");
         assertEquals(JSON.readTree("{\"ownerReferences\":[{\"uid\":\"u\"}]}"), metadata);
     }
@@ -54,7 +54,7 @@ class MetadataSieveTest {
     void ofEachLineOfAWatchTheSame() throws IOException {
         String line = "{\"type\":\"ADDED\",\"object\":%s}\n";
         String two = line.formatted(OBJECT.replace("\n", "")) + line.formatted("{\"metadata\":{\"annotations\":null}}");
-        String[] lines = sieved(MetadataSieve.ofWatch(), two, 7).split("\n");
+        String[] lines = sieved(MetadataFilter.ofWatch(), two, 7).split("\n");
         assertEquals(2, lines.length);
         assertEquals(JSON.readTree(line.formatted(LEFT)), JSON.readTree(lines[0]));
         assertEquals("{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"annotations\":null}}}", lines[1]);
@@ -65,7 +65,7 @@ class MetadataSieveTest {
     void aLongValueIsShortenedAndStillDiffersFromOthers() throws IOException {
         String beginning = "\\\"ü".repeat(50_000);
         String first = sharingKey(beginning + "a");
-        assertTrue(first.length() < MetadataSieve.VALUE_LIMIT + 70, () -> first.length() + " characters");
+        assertTrue(first.length() < MetadataFilter.VALUE_LIMIT + 70, () -> first.length() + " characters");
         assertTrue(first.startsWith("\"ü\"ü"), first);
         assertEquals(first, sharingKey(beginning + "a"));
         assertNotEquals(first, sharingKey(beginning + "b"));
@@ -74,7 +74,7 @@ class MetadataSieveTest {
             assertEquals("x".repeat(i) + "\u2028".repeat(170), escapes.substring(0, i + 170));
             assertTrue(escapes.substring(i + 172).matches("[0-9a-f]+"), escapes);
         }
-        String longest = "x".repeat(MetadataSieve.VALUE_LIMIT - 1);
+        String longest = "x".repeat(MetadataFilter.VALUE_LIMIT - 1);
         assertEquals(longest, sharingKey(longest));
     }
 
@@ -89,11 +89,11 @@ class MetadataSieveTest {
                     .append('"');
         }
         String left = sieved(
-                MetadataSieve.ofWatch(), many.append("},\"name\":\"n\"}}}").toString(), 16_384);
+                MetadataFilter.ofWatch(), many.append("},\"name\":\"n\"}}}").toString(), 16_384);
         JsonNode metadata = JSON.readTree(left).at("/object/metadata");
         assertEquals("n", metadata.path("name").asText());
         assertEquals("b", metadata.at("/labels/a").asText());
-        assertTrue(left.length() < 2 * MetadataSieve.MAP_LIMIT, () -> left.length() + " bytes");
+        assertTrue(left.length() < 2 * MetadataFilter.MAP_LIMIT, () -> left.length() + " bytes");
     }
 
     /** Against the same rule on a tree; whatever stands in the objects, and wherever the pieces are cut. */
@@ -107,8 +107,8 @@ class MetadataSieveTest {
             }
             String text = random.nextBoolean() ? list.toString() : list.toPrettyString();
             JsonNode expected = JSON.readTree(text);
-            expected.path("items").forEach(MetadataSieveTest::sieve);
-            String seen = sieved(MetadataSieve.ofList(), text, 1 + random.nextInt(200));
+            expected.path("items").forEach(MetadataFilterTest::sieve);
+            String seen = sieved(MetadataFilter.ofList(), text, 1 + random.nextInt(200));
             assertEquals(expected, JSON.readTree(seen), text);
         }
     }
@@ -175,7 +175,7 @@ class MetadataSieveTest {
     private static String sharingKey(String escaped) throws IOException {
         String line =
                 "{\"object\":{\"metadata\":{\"annotations\":{\"metallb.io/allow-shared-ip\":\"" + escaped + "\"}}}}";
-        return annotation(sieved(MetadataSieve.ofWatch(), line, 1000));
+        return annotation(sieved(MetadataFilter.ofWatch(), line, 1000));
     }
 
     private static String annotation(String line) throws JsonProcessingException {
@@ -187,7 +187,7 @@ class MetadataSieveTest {
                 .asText();
     }
 
-    private static String sieved(MetadataSieve sieve, String text, int length) {
+    private static String sieved(MetadataFilter sieve, String text, int length) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream left = new ByteArrayOutputStream();
         for (int at = 0; at < bytes.length; at += length) {

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One pass over the arguments of one start. */
-final class Reading {
+/** Parses one command line. Not thread-safe. */
+final class ArgumentParser {
 
     private final Map<String, Flag<?>> flags;
     private final Map<String, IgnoredFlag> ignored;
     private final Map<String, Object> values = new HashMap<>();
-    private final List<IgnoredFlag> useless = new ArrayList<>();
+    private final List<IgnoredFlag> givenIgnored = new ArrayList<>();
     private boolean help;
 
-    Reading(Map<String, Flag<?>> flags, Map<String, IgnoredFlag> ignored) {
+    ArgumentParser(Map<String, Flag<?>> flags, Map<String, IgnoredFlag> ignored) {
         this.flags = flags;
         this.ignored = ignored;
     }
 
-    /** Reads up to the end, or up to {@code --help}, after which nothing matters. */
+    /** Parses the arguments, and stops at {@code --help}. */
     void arguments(List<String> args) throws UsageException {
         int at = 0;
         while (at < args.size() && !help) {
@@ -32,11 +32,11 @@ final class Reading {
         }
     }
 
-    /** Fills in what the arguments did not say. */
+    /** Reads the environment variables of the flags that were not given. */
     void environment(Map<String, String> environment) throws UsageException {
         for (Flag<?> flag : flags.values()) {
             String text = flag.environment().isEmpty() ? null : environment.get(flag.environment());
-            // An empty variable is an unset one: manifests set them from optional fields.
+            // An empty variable counts as unset, because manifests fill variables from optional fields.
             if (!values.containsKey(flag.name()) && text != null && !text.isEmpty()) {
                 values.put(flag.name(), value(flag, "environment variable " + flag.environment(), text));
             }
@@ -52,24 +52,24 @@ final class Reading {
         for (Flag<?> flag : flags.values()) {
             values.putIfAbsent(flag.name(), requireNonNull(flag.fallback()));
         }
-        return new Arguments(values, given, useless);
+        return new Arguments(values, given, givenIgnored);
     }
 
     /** Returns whether the flag took the next argument as its value. */
     private boolean flag(Token token) throws UsageException {
         Flag<?> flag = flags.get(token.name());
-        IgnoredFlag without = ignored.get(token.name());
+        IgnoredFlag ignoredFlag = ignored.get(token.name());
         if (flag != null) {
             boolean alone = flag.type().standsAlone();
             values.put(flag.name(), value(flag, "--" + flag.name(), token.text(alone)));
             return token.takesNext(alone);
         }
-        if (without != null) {
-            token.text(without.bool());
-            if (!useless.contains(without)) {
-                useless.add(without);
+        if (ignoredFlag != null) {
+            token.text(ignoredFlag.bool());
+            if (!givenIgnored.contains(ignoredFlag)) {
+                givenIgnored.add(ignoredFlag);
             }
-            return token.takesNext(without.bool());
+            return token.takesNext(ignoredFlag.bool());
         }
         if (token.name().equals("help") || token.name().equals("h")) {
             help = true;
@@ -81,7 +81,7 @@ final class Reading {
     private static Object value(Flag<?> flag, String where, String text) throws UsageException {
         try {
             return requireNonNull(flag.type().reader().apply(text));
-        } catch (IllegalArgumentException | ArithmeticException notOne) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             throw new UsageException("invalid value \""
                     + text
                     + "\" for "

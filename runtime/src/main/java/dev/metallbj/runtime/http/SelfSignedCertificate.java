@@ -20,64 +20,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A certificate for this machine's name and addresses that the program makes for itself, once, when somebody first wants to see it: within 100m CPU the
- * start has better things to do. Any thread.
+ * Provides a self-signed certificate for this host's name and addresses. It is created at the first handshake, so that
+ * it does not delay a CPU-limited startup. Thread-safe.
  */
-final class OwnCertificate implements Supplier<Optional<TlsIdentity>> {
+final class SelfSignedCertificate implements Supplier<Optional<TlsIdentity>> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SelfSignedCertificate.class);
 
     private static final X500Principal NAME = new X500Principal("CN=metallb-metrics");
 
-    /** It lives as long as the process, and whatever time that takes its clock to show: RFC 5280 section 4.1.2.5 has the end that stands for none. */
-    private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
+    /** Means "no expiry" (RFC 5280 section 4.1.2.5). The certificate must last as long as the process, on any clock. */
+    private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
-    /** RFC 1123 section 2.1. Go refuses a whole certificate for one name that is none. */
+    /** A host name (RFC 1123 section 2.1). Go rejects a certificate that has any invalid name. */
     private static final Pattern DNS_NAME = Pattern.compile("(?i)(?!.{254})" + LABEL + "(\\." + LABEL + ")*");
 
-    /** A node's own come first; those of its bridges and tunnels may be many. */
-    private static final int MOST_ADDRESSES = 8;
+    /** A node's main addresses come first. It may have many more on bridges and tunnels. */
+    private static final int MAX_ADDRESSES = 8;
 
-    private Optional<TlsIdentity> made = Optional.empty();
+    private Optional<TlsIdentity> identity = Optional.empty();
 
-    /** Always present. */
+    /** The result is never empty. */
     @Override
     public synchronized Optional<TlsIdentity> get() {
-        if (made.isEmpty()) {
-            made = Optional.of(make());
+        if (identity.isEmpty()) {
+            identity = Optional.of(create());
         }
-        return made;
+        return identity;
     }
 
-    private static TlsIdentity make() {
+    private static TlsIdentity create() {
         try {
             KeyPair pair = CertificateWriter.newKey();
             var content = new CertificateWriter.Content(
                     NAME,
                     pair.getPublic(),
                     Instant.EPOCH,
-                    NO_END,
+                    NO_EXPIRY,
                     List.of(CertificateExtensions.names(names(), addresses())));
             return new TlsIdentity(
                     List.of(CertificateWriter.write(content, NAME, pair.getPrivate())), pair.getPrivate());
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this JDK cannot make a certificate", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK cannot make a certificate", e);
         }
     }
 
     private static List<String> names() {
         List<String> names = new ArrayList<>();
         try {
-            String own = Files.readString(HOST_NAME).strip();
-            if (DNS_NAME.matcher(own).matches()) {
-                names.add(own);
+            String hostName = Files.readString(HOST_NAME).strip();
+            if (DNS_NAME.matcher(hostName).matches()) {
+                names.add(hostName);
             }
-        } catch (IOException unknown) {
-            LOG.atDebug().setCause(unknown).log("the certificate lacks this machine's name");
+        } catch (IOException e) {
+            LOG.atDebug().setCause(e).log("the certificate lacks this machine's name");
         }
         names.add("localhost");
         return names;
@@ -87,13 +87,13 @@ final class OwnCertificate implements Supplier<Optional<TlsIdentity>> {
         try {
             return NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                    .filter(OwnCertificate::isUp)
+                    .filter(SelfSignedCertificate::isUp)
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(address -> !address.isLinkLocalAddress())
-                    .limit(MOST_ADDRESSES)
+                    .limit(MAX_ADDRESSES)
                     .toList();
-        } catch (SocketException unknown) {
-            LOG.atDebug().setCause(unknown).log("the certificate lacks this machine's addresses");
+        } catch (SocketException e) {
+            LOG.atDebug().setCause(e).log("the certificate lacks this machine's addresses");
             return List.of();
         }
     }
@@ -101,7 +101,7 @@ final class OwnCertificate implements Supplier<Optional<TlsIdentity>> {
     private static boolean isUp(NetworkInterface candidate) {
         try {
             return candidate.isUp();
-        } catch (SocketException gone) {
+        } catch (SocketException e) {
             return false;
         }
     }

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.filter;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-class GunzipTest {
+class GzipDecoderTest {
 
     @Test
     void theSameHoweverItIsCut() throws Exception {
@@ -30,10 +30,10 @@ class GunzipTest {
     @Test
     void whatIsNotCompressedStaysAsItIs() throws Exception {
         ByteBuffer piece = ByteBuffer.wrap(new byte[] {'{', '}'});
-        Gunzip gunzip = new Gunzip();
-        assertSame(piece, gunzip.of(List.of(ByteBuffer.allocate(0), piece)).getLast());
+        GzipDecoder gunzip = new GzipDecoder();
+        assertSame(piece, gunzip.decode(List.of(ByteBuffer.allocate(0), piece)).getLast());
         ByteBuffer second = ByteBuffer.wrap(new byte[] {0x1f, ' '});
-        assertSame(second, gunzip.of(List.of(second)).getFirst());
+        assertSame(second, gunzip.decode(List.of(second)).getFirst());
     }
 
     @Test
@@ -80,10 +80,10 @@ class GunzipTest {
     }
 
     private static byte[] inflate(List<ByteBuffer> pieces) throws IOException {
-        Gunzip gunzip = new Gunzip();
+        GzipDecoder gunzip = new GzipDecoder();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (ByteBuffer piece : pieces) {
-            for (ByteBuffer part : gunzip.of(List.of(piece))) {
+            for (ByteBuffer part : gunzip.decode(List.of(piece))) {
                 byte[] bytes = new byte[part.remaining()];
                 part.get(bytes);
                 all.write(bytes);

@@ -11,57 +11,56 @@ import java.io.IOException;
 import java.io.Serial;
 
 /**
- * Teaches the deserialiser to keep one copy of texts that come again and again (label keys, namespaces, {@code TCP}), and to skip managed fields
- * while reading, which are a third of what the API server sends.
+ * Makes Jackson deduplicate frequent strings, such as label keys and namespaces, and skip managed fields, which are a
+ * third of the API server's JSON.
  */
-final class SharedStrings extends SimpleModule {
+final class StringDeduplicationModule extends SimpleModule {
 
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** A power of two; two texts that want the same place take turns, so the memory is bounded. */
-    private static final int PLACES = 2048;
+    /** A power of two. Strings with the same slot replace each other, so memory use is bounded. */
+    private static final int CACHE_SIZE = 2048;
 
-    /** Longer texts are rarely the same twice. */
+    /** Longer strings rarely repeat. */
     private static final int MAX_LENGTH = 64;
 
-    // Races are harmless: a String is immutable, and whoever reads another thread's entry late only keeps a second
-    // copy.
-    private static final String[] PLACE = new String[PLACES];
+    // Races are harmless: strings are immutable, and a stale read only keeps a second copy.
+    private static final String[] CACHE = new String[CACHE_SIZE];
 
-    SharedStrings() {
-        addDeserializer(String.class, new Texts());
+    StringDeduplicationModule() {
+        addDeserializer(String.class, new Values());
         addKeyDeserializer(String.class, new Keys());
         setMixInAnnotation(ObjectMeta.class, WithoutManagedFields.class);
     }
 
-    /** The copy that is kept, which may be this one. */
+    /** Returns an equal cached string, or caches and returns this one. */
     static String shared(String text) {
         if (text.length() > MAX_LENGTH) {
             return text;
         }
         int hash = text.hashCode();
-        int place = (hash ^ (hash >>> 16)) & (PLACES - 1);
-        String kept = PLACE[place];
+        int slot = (hash ^ (hash >>> 16)) & (CACHE_SIZE - 1);
+        String kept = CACHE[slot];
         if (text.equals(kept)) {
             return kept;
         }
-        PLACE[place] = text;
+        CACHE[slot] = text;
         return text;
     }
 
-    // On the class, because a mixin on the getter has no effect.
+    // The annotation is on the class, because a mix-in on the getter has no effect.
     @JsonIgnoreProperties(
             value = {"managedFields"},
             ignoreUnknown = true)
     private interface WithoutManagedFields {}
 
-    private static final class Texts extends StdScalarDeserializer<String> {
+    private static final class Values extends StdScalarDeserializer<String> {
 
         @Serial
         private static final long serialVersionUID = 1L;
 
-        Texts() {
+        Values() {
             super(String.class);
         }
 

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class JsonEscapesTest {
+class JsonAsciiEscaperTest {
 
     private static final String[] PARTS = {
         "a", "\"", "\\", "\n", "ä", "ß", "߿", "ࠀ", "日", "\uffff", "🎈", "\ud7ff", "\0", " "
@@ -35,7 +35,7 @@ class JsonEscapesTest {
     }
 
     private static String escape(byte[] json, Random random) {
-        JsonEscapes escapes = new JsonEscapes();
+        JsonAsciiEscaper escapes = new JsonAsciiEscaper();
         StringBuilder ascii = new StringBuilder();
         for (int begin = 0; begin < json.length; ) {
             int end = Math.min(json.length, begin + random.nextInt(5));
@@ -49,7 +49,7 @@ class JsonEscapesTest {
     @Test
     void asciiIsNotCopied() {
         ByteBuffer piece = ByteBuffer.wrap("{\"a\": 1}".getBytes(StandardCharsets.US_ASCII));
-        assertSame(piece, new JsonEscapes().of(piece));
+        assertSame(piece, new JsonAsciiEscaper().of(piece));
         assertEquals(8, piece.remaining());
     }
 
@@ -57,7 +57,7 @@ class JsonEscapesTest {
     void whatIsNoUtf8StopsNothing() {
         byte[] bytes = {'a', (byte) 0xff, 'b', (byte) 0xe6, (byte) 0x97, 'c', (byte) 0x80, (byte) 0xc3};
         String ascii = StandardCharsets.US_ASCII
-                .decode(new JsonEscapes().of(ByteBuffer.wrap(bytes)))
+                .decode(new JsonAsciiEscaper().of(ByteBuffer.wrap(bytes)))
                 .toString();
         assertEquals("abc", ascii.replace("\\ufffd", ""));
     }

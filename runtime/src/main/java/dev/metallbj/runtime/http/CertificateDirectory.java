@@ -16,94 +16,94 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate in a folder, read again when its files have changed, which it looks at when it is asked, every few seconds at most. A
- * certificate that cannot be read leaves the last good one in force, and is complained about once. Any thread.
+ * Provides the certificate in a directory, and reloads it when its files change. They are checked on demand, at most
+ * every 2 s. If a new certificate is invalid, the previous one stays in use and one warning is logged. Thread-safe.
  */
-final class CertificateFolder implements Supplier<Optional<TlsIdentity>> {
+final class CertificateDirectory implements Supplier<Optional<TlsIdentity>> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateFolder.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateDirectory.class);
 
-    private static final long LOOK_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private final Path folder;
-    private final Supplier<Optional<TlsIdentity>> substitute;
+    private final Path directory;
+    private final Supplier<Optional<TlsIdentity>> fallback;
     private volatile Optional<Loaded> loaded = Optional.empty();
-    private volatile long lookedAt = System.nanoTime();
+    private volatile long lastChecked = System.nanoTime();
     private volatile String lastProblem = "";
 
     /**
-     * Wants a certificate to be there now.
+     * Loads a certificate that must exist now.
      *
-     * @throws IOException when a file cannot be read
-     * @throws GeneralSecurityException naming the file and what is wrong with it
+     * @throws IOException if a file cannot be read
+     * @throws GeneralSecurityException if a file is invalid
      */
-    CertificateFolder(Path folder) throws IOException, GeneralSecurityException {
-        this.folder = folder;
-        this.substitute = Optional::empty;
+    CertificateDirectory(Path directory) throws IOException, GeneralSecurityException {
+        this.directory = directory;
+        this.fallback = Optional::empty;
         this.loaded = Optional.of(load());
     }
 
     /**
-     * The certificate may come later.
+     * Loads a certificate that may appear later.
      *
-     * @param substitute gives what is used until there is a good one in the folder
+     * @param fallback provides the certificate until the directory has a valid one
      */
-    CertificateFolder(Path folder, Supplier<Optional<TlsIdentity>> substitute) {
-        this.folder = folder;
-        this.substitute = substitute;
-        look();
+    CertificateDirectory(Path directory, Supplier<Optional<TlsIdentity>> fallback) {
+        this.directory = directory;
+        this.fallback = fallback;
+        reloadIfChanged();
     }
 
     @Override
     public Optional<TlsIdentity> get() {
         long now = System.nanoTime();
-        if (now - lookedAt >= LOOK_NANOS) {
-            lookedAt = now;
-            look();
+        if (now - lastChecked >= CHECK_INTERVAL_NANOS) {
+            lastChecked = now;
+            reloadIfChanged();
         }
-        return loaded.map(Loaded::identity).or(substitute);
+        return loaded.map(Loaded::identity).or(fallback);
     }
 
-    // Two handshakes at once may both read the files: no harm.
-    private void look() {
+    // Two concurrent handshakes may both read the files, which is harmless.
+    private void reloadIfChanged() {
         Optional<Loaded> before = loaded;
         try {
             List<FileTime> stamps = stamps();
             if (before.filter(last -> stamps.equals(last.stamps())).isEmpty()) {
                 loaded = Optional.of(load());
                 LOG.atInfo()
-                        .addKeyValue("folder", folder)
+                        .addKeyValue("folder", directory)
                         .log(before.isEmpty() ? "certificate loaded" : "certificate reloaded");
             }
             lastProblem = "";
-        } catch (IOException | GeneralSecurityException unusable) {
-            complain(
-                    Objects.toString(unusable.getMessage()),
+        } catch (IOException | GeneralSecurityException e) {
+            warnOnce(
+                    Objects.toString(e.getMessage()),
                     before.isEmpty()
                             ? "no usable certificate in the directory yet, using a self-signed one"
                             : "the new certificate cannot be used, keeping the previous one");
         }
     }
 
-    private void complain(String problem, String consequence) {
+    private void warnOnce(String problem, String consequence) {
         if (!problem.equals(lastProblem)) {
             lastProblem = problem;
             LOG.atWarn()
-                    .addKeyValue("folder", folder)
+                    .addKeyValue("folder", directory)
                     .addKeyValue("cause", problem)
                     .log(consequence);
         }
     }
 
-    /** The times first: files that change meanwhile are read again. */
+    /** Reads the modification times first, so that a file that changes meanwhile is reloaded at the next check. */
     private Loaded load() throws IOException, GeneralSecurityException {
         List<FileTime> stamps = stamps();
         return new Loaded(stamps, TlsIdentity.of(pem("tls.crt"), pem("tls.key")));
     }
 
     private TlsIdentity.PemText pem(String name) throws IOException {
-        Path file = folder.resolve(name);
-        // Whatever is in the file, the error is about PEM and not about characters.
+        Path file = directory.resolve(name);
+        // ISO 8859-1 accepts any byte, so an invalid file is reported as a PEM error and not as an encoding error.
         return new TlsIdentity.PemText(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
     }
 
@@ -112,11 +112,11 @@ final class CertificateFolder implements Supplier<Optional<TlsIdentity>> {
     }
 
     private FileTime stamp(String name) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         try {
             return Files.getLastModifiedTime(file);
-        } catch (NoSuchFileException missing) {
-            throw new IOException(file + " is missing", missing);
+        } catch (NoSuchFileException e) {
+            throw new IOException(file + " is missing", e);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.filter;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,17 +10,17 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * A body in gzip (RFC 1952), piece by piece, to what it was before; a body that is not gzip stays as it is. JSON never begins like gzip, so that the
- * first byte tells. One body, one thread at a time.
+ * Decompresses one gzip body (RFC 1952) incrementally, and passes any other body through. The first byte identifies
+ * gzip, because JSON never starts with it. Not thread-safe.
  */
-final class Gunzip {
+final class GzipDecoder {
 
     private static final byte MAGIC = 0x1f;
     private static final byte[] HEADER = {MAGIC, (byte) 0x8b, 8};
-    private static final int FLAGS_AT = 3;
+    private static final int FLAGS_OFFSET = 3;
     private static final int HEADER_LENGTH = 10;
     private static final int TRAILER_LENGTH = 8;
-    private static final int CHUNK = 16 * 1024;
+    private static final int CHUNK_BYTES = 16 * 1024;
 
     private enum State {
         UNKNOWN,
@@ -32,49 +32,49 @@ final class Gunzip {
     }
 
     private State state = State.UNKNOWN;
-    // The header, then the trailer, as far as it is there.
+    // Collects the header, and later the trailer.
     private final ByteBuffer frame = ByteBuffer.allocate(HEADER_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     private final CRC32 crc = new CRC32();
     private final Inflater inflater = new Inflater(true);
     private byte[] chunk = new byte[0];
 
     /**
-     * What these pieces hold.
+     * Returns the decompressed content of the next buffers.
      *
-     * @throws IOException if they are gzip that is broken, or has a header that no Go program writes
+     * @throws IOException if the data is corrupt, or has header fields that Go's encoder does not write
      */
-    List<ByteBuffer> of(List<ByteBuffer> pieces) throws IOException {
+    List<ByteBuffer> decode(List<ByteBuffer> buffers) throws IOException {
         List<ByteBuffer> inflated = new ArrayList<>();
-        for (ByteBuffer piece : pieces) {
-            if (state == State.UNKNOWN && piece.hasRemaining()) {
-                state = piece.get(piece.position()) == MAGIC ? State.HEADER : State.PLAIN;
+        for (ByteBuffer buffer : buffers) {
+            if (state == State.UNKNOWN && buffer.hasRemaining()) {
+                state = buffer.get(buffer.position()) == MAGIC ? State.HEADER : State.PLAIN;
             }
             if (state == State.PLAIN) {
-                inflated.add(piece);
+                inflated.add(buffer);
             } else {
-                take(piece, inflated);
+                process(buffer, inflated);
             }
         }
         return inflated;
     }
 
-    /** Whether it was gzip, and all of it has been given. */
+    /** Returns whether a gzip stream has been read to its end. */
     boolean hasEnded() {
         return state == State.END;
     }
 
-    private void take(ByteBuffer piece, List<ByteBuffer> inflated) throws IOException {
-        while (piece.hasRemaining()) {
+    private void process(ByteBuffer buffer, List<ByteBuffer> inflated) throws IOException {
+        while (buffer.hasRemaining()) {
             switch (state) {
                 case HEADER -> {
-                    if (frameIsFilled(piece, HEADER_LENGTH)) {
+                    if (frameIsFilled(buffer, HEADER_LENGTH)) {
                         checkHeader();
                         state = State.DATA;
                     }
                 }
-                case DATA -> inflate(piece, inflated);
+                case DATA -> inflate(buffer, inflated);
                 case TRAILER -> {
-                    if (frameIsFilled(piece, TRAILER_LENGTH)) {
+                    if (frameIsFilled(buffer, TRAILER_LENGTH)) {
                         checkTrailer();
                         state = State.END;
                     }
@@ -84,9 +84,9 @@ final class Gunzip {
         }
     }
 
-    private boolean frameIsFilled(ByteBuffer piece, int length) {
-        while (frame.position() < length && piece.hasRemaining()) {
-            frame.put(piece.get());
+    private boolean frameIsFilled(ByteBuffer buffer, int length) {
+        while (frame.position() < length && buffer.hasRemaining()) {
+            frame.put(buffer.get());
         }
         return frame.position() == length;
     }
@@ -94,21 +94,21 @@ final class Gunzip {
     private void checkHeader() throws IOException {
         for (int i = 0; i < HEADER.length; i++) {
             if (frame.get(i) != HEADER[i]) {
-                throw new IOException("gzip: byte " + i + " is " + frame.get(i) + ", want " + HEADER[i]);
+                throw new IOException("gzip: byte " + i + " is " + frame.get(i) + ", expected " + HEADER[i]);
             }
         }
-        if (frame.get(FLAGS_AT) != 0) {
-            throw new IOException("gzip: flags " + frame.get(FLAGS_AT) + ", want none");
+        if (frame.get(FLAGS_OFFSET) != 0) {
+            throw new IOException("gzip: flags " + frame.get(FLAGS_OFFSET) + ", expected none");
         }
         frame.clear();
     }
 
-    private void inflate(ByteBuffer piece, List<ByteBuffer> inflated) throws IOException {
-        inflater.setInput(piece);
+    private void inflate(ByteBuffer buffer, List<ByteBuffer> inflated) throws IOException {
+        inflater.setInput(buffer);
         try {
             int length;
             do {
-                chunk = chunk.length == 0 ? new byte[CHUNK] : chunk;
+                chunk = chunk.length == 0 ? new byte[CHUNK_BYTES] : chunk;
                 length = inflater.inflate(chunk);
                 if (length > 0) {
                     crc.update(chunk, 0, length);
@@ -116,8 +116,8 @@ final class Gunzip {
                     chunk = new byte[0];
                 }
             } while (length > 0);
-        } catch (DataFormatException broken) {
-            throw new IOException("gzip: " + broken.getMessage(), broken);
+        } catch (DataFormatException e) {
+            throw new IOException("gzip: " + e.getMessage(), e);
         }
         if (inflater.needsDictionary()) {
             throw new IOException("gzip: preset dictionaries are not supported");

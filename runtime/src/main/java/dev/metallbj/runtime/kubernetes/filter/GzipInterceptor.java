@@ -1,5 +1,6 @@
-package dev.metallbj.runtime.kubernetes;
+package dev.metallbj.runtime.kubernetes.filter;
 
+import dev.metallbj.runtime.kubernetes.http.RequestQuery;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -9,14 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the pages of lists in gzip, as {@code kubectl} and the Go client do; the client does not by itself. The API server compresses what has 128 KiB or more, to about a tenth.
- * Without the C2 compiler a kilobyte is far cheaper to inflate, which zlib does, than to decrypt, which Java does.
+ * Requests list pages with gzip, as client-go does, and decompresses them. Thread-safe.
+ *
+ * <p>The API server compresses responses of 128 KiB or more to about a tenth. Without the C2 compiler, decompressing
+ * with zlib is much cheaper than decrypting in Java.
  */
-final class CompressedLists implements Interceptor {
+public final class GzipInterceptor implements Interceptor {
 
     @Override
     public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-        if (isPage(request)) {
+        if (RequestQuery.isListPage(request)) {
             builder.setHeader("Accept-Encoding", "gzip");
         }
     }
@@ -24,16 +27,11 @@ final class CompressedLists implements Interceptor {
     @Override
     public AsyncBody.Consumer<List<ByteBuffer>> consumer(
             AsyncBody.Consumer<List<ByteBuffer>> consumer, HttpRequest request) {
-        return isPage(request) ? new Inflating(consumer) : consumer;
-    }
-
-    private static boolean isPage(HttpRequest request) {
-        String query = request.uri().getQuery();
-        return query != null && query.contains("limit=") && !query.contains("watch=true");
+        return RequestQuery.isListPage(request) ? new Inflating(consumer) : consumer;
     }
 
     private static final class Inflating implements AsyncBody.Consumer<List<ByteBuffer>> {
-        private final Gunzip gunzip = new Gunzip();
+        private final GzipDecoder decoder = new GzipDecoder();
         private AsyncBody.@Nullable Consumer<List<ByteBuffer>> consumer;
 
         Inflating(AsyncBody.Consumer<List<ByteBuffer>> consumer) {
@@ -41,13 +39,13 @@ final class CompressedLists implements Interceptor {
         }
 
         @Override
-        public void consume(List<ByteBuffer> pieces, AsyncBody body) throws Exception {
-            List<ByteBuffer> inflated = gunzip.of(pieces);
+        public void consume(List<ByteBuffer> buffers, AsyncBody body) throws Exception {
+            List<ByteBuffer> inflated = decoder.decode(buffers);
             if (consumer != null) {
                 consumer.consume(inflated, body);
             }
-            if (gunzip.hasEnded()) {
-                // It holds the page, and the idle connection holds us.
+            if (decoder.hasEnded()) {
+                // The consumer holds the whole page, so release it early.
                 consumer = null;
             }
         }
