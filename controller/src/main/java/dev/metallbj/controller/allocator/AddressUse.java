@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One address in use: by whom, and who else may join. */
+/** An IP that is in use, with the Services that use it and the rules for sharing it. */
 final class AddressUse {
     private final IpAddress address;
     // Immutable and replaced: nearly every address has one user.
     private List<Assignment> users = List.of();
-    // Only for a shared address: with one user its own short list answers as quickly and costs nothing.
+    // Only for a shared IP. With one Service, its own short port list is as fast and needs no memory.
     private @Nullable Map<ServicePort, Assignment> holders;
     private SharingKey sharing = SharingKey.NONE;
     private PoolRange range;
@@ -40,8 +40,9 @@ final class AddressUse {
     }
 
     /**
-     * Whether the address is closed to everybody who does not share it. MetalLB ties this to the ports: when the last Service with ports
-     * leaves, the address counts as free although one without ports is still on it. Kubernetes requires a port of every LoadBalancer.
+     * Returns whether only Services that share the IP may use it. MetalLB ties this to the ports: when the last Service
+     * with ports leaves, the IP counts as free even if a Service without ports remains. Kubernetes requires a port on
+     * every LoadBalancer Service.
      */
     boolean occupied() {
         return occupied;
@@ -51,7 +52,7 @@ final class AddressUse {
         return !users.isEmpty();
     }
 
-    /** Enters a user; from now on its sharing key decides who may join. */
+    /** Adds a Service. Its sharing key then determines which Services may join. */
     void enter(Assignment user) {
         List<Assignment> more = new ArrayList<>(users);
         more.add(user);
@@ -77,7 +78,7 @@ final class AddressUse {
         occupied = anyPortInUse();
     }
 
-    /** Puts another assignment of the same Service in the place of one. */
+    /** Replaces an assignment with another one of the same Service. */
     void replace(Assignment old, Assignment replacement) {
         List<Assignment> others = new ArrayList<>(users);
         others.set(others.indexOf(old), replacement);
@@ -115,7 +116,7 @@ final class AddressUse {
         return portConflict(applicant);
     }
 
-    /** Whether the Service could join if it had the key and the policy of those who are here. */
+    /** Returns whether the Service could join if it had the sharing key and traffic policy of the current users. */
     boolean couldAgree(Applicant applicant) {
         return !sharing.key().isEmpty() && !applicant.sharing().key().isEmpty() && portConflict(applicant) == null;
     }
@@ -137,7 +138,7 @@ final class AddressUse {
         return first == null ? null : new Refusal.PortInUse(address, first, user, taken - 1);
     }
 
-    /** All users but this one, in their order. */
+    /** Returns the other Services that use the IP, in order. */
     List<ServiceKey> othersThan(ServiceKey service) {
         List<ServiceKey> others = new ArrayList<>();
         for (Assignment user : users) {

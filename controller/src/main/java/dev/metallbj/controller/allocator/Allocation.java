@@ -1,4 +1,4 @@
 package dev.metallbj.controller.allocator;
 
-/** The answer to a request for an address: the {@link Assignment}, or why there is none. */
+/** The result of an IP request: an {@link Assignment}, or the reason why there is none. */
 public sealed interface Allocation permits Assignment, Refusal {}

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives Services their addresses (behaviour 4).
+ * Assigns IPs to Services (behaviour 4).
  *
- * <p>Not thread-safe: it belongs to the thread of the Service reconciler. A request that is refused changes nothing. An allocation or a
- * release costs O(log n) in the addresses in use and the entries of the pool, and nothing in the size of the pool.
+ * <p>Not thread-safe: it belongs to the reconciler thread. A rejected request changes nothing. An allocation or a
+ * release costs O(log n) in the IPs in use and the pool's entries, regardless of the pool's size.
  */
 public final class Allocator {
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
@@ -31,10 +31,10 @@ public final class Allocator {
     private Map<IpAddress, String> nodes = Map.of();
 
     /**
-     * Replaces all pools. Assignments that still lie in one pool are kept, even where the pool's {@code serviceAllocation} no longer
-     * matches: that is seen when the Service asks again.
+     * Replaces all pools. An assignment that still lies in one pool is kept, even if the pool's
+     * {@code serviceAllocation} no longer matches; that is checked when the Service is planned again.
      *
-     * @param newPools valid: no two of their ranges overlap
+     * @param newPools valid pools, whose ranges do not overlap
      * @param namespaces every namespace with its labels, for {@code namespaceSelectors}
      */
     public PoolChange setPools(Collection<Pool> newPools, Map<String, Map<String, String>> namespaces) {
@@ -60,10 +60,10 @@ public final class Allocator {
     }
 
     /**
-     * Says which addresses nodes have. Such a one is given to whoever asks for it by name, and to others only when the pool has no other; who has one
-     * keeps it.
+     * Sets the node IPs. Such an IP is assigned only if a Service requests it or the pool has no other. Existing
+     * assignments are kept.
      *
-     * @param newNodes addresses with the node's name
+     * @param newNodes the node name for each IP
      */
     public void setNodes(Map<IpAddress, String> newNodes) {
         Map<IpAddress, String> before = nodes;
@@ -144,8 +144,7 @@ public final class Allocator {
         if (present != null) {
             return assign(applicant, present.addresses());
         }
-        // A pool that is meant for the Service goes before one that has both families, and that before the order of the
-        // pools.
+        // The order of precedence is: a matching serviceAllocation, both families free, and then the pool order.
         List<IpAddress> chosen = chooseAmong(pools.pinned(), applicant, families.roundsOverPinned());
         if (chosen.isEmpty()) {
             chosen = chooseAmong(pools.plain(), applicant, families.roundsOverPlain());
@@ -173,7 +172,7 @@ public final class Allocator {
         return assign(applicant, List.of(existing, chosen));
     }
 
-    /** Frees what the Service has; returns what that was. */
+    /** Releases the Service's IPs and returns its previous assignment. */
     public Optional<Assignment> unassign(ServiceKey service) {
         Assignment assignment = assignments.get(service);
         if (assignment != null) {
@@ -203,7 +202,10 @@ public final class Allocator {
         return pool != null && pool.pool().autoAssign() && pool.closedWithoutRequest(applicant) == null;
     }
 
-    /** Describes the pools in the order in which they are tried automatically, with the reason for each one that is skipped. */
+    /**
+     * Describes the pools in the order in which they are tried automatically, with the reason for each one that is
+     * skipped.
+     */
     public List<String> describePoolOrder(Applicant applicant) {
         return Stream.concat(pools.pinned().stream(), pools.plain().stream())
                 .map(pool -> {
@@ -232,8 +234,8 @@ public final class Allocator {
     }
 
     /**
-     * Whether only key or policy keep the Service from sharing these addresses with those who are on them: all of them do share, and have no port in
-     * common.
+     * Returns whether only the sharing key or traffic policy prevents sharing these IPs: all their Services have a
+     * sharing key, and no ports conflict.
      */
     public boolean couldAgree(Applicant applicant, List<IpAddress> addresses) {
         for (IpAddress address : addresses) {
@@ -280,7 +282,7 @@ public final class Allocator {
         return null;
     }
 
-    /** What the first pool yields that yields anything; for each round all pools are tried anew. */
+    /** Returns the IPs of the first pool that has any. Each round tries all pools again. */
     private static List<IpAddress> chooseAmong(
             List<AllocatorPool> pools, Applicant applicant, List<List<Families>> rounds) {
         for (List<Families> attempts : rounds) {
@@ -300,7 +302,7 @@ public final class Allocator {
         return open ? chooseFirst(pool, applicant, attempts) : List.of();
     }
 
-    /** What the first of the attempts yields that yields anything. */
+    /** Returns the IPs of the first attempt that succeeds. */
     private static List<IpAddress> chooseFirst(AllocatorPool pool, Applicant applicant, List<Families> attempts) {
         for (Families attempt : attempts) {
             List<IpAddress> chosen = choose(pool, applicant, attempt);
@@ -335,7 +337,7 @@ public final class Allocator {
         for (AllocatorPool pool : pools.plain()) {
             reasons.add(whyNothingWithoutRequest(pool, applicant, families));
         }
-        // What was tried is what people ask about first, and a message has room for a few pools only.
+        // A message has room for only a few pools, and those that were tried matter most.
         reasons.sort(Comparator.comparing(reason -> !reason.why().tried()));
         return List.copyOf(reasons);
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A pool with what is free and in use in it, and for whom it is. */
+/** A pool with its free and used IPs, and the Services that may use it. */
 final class AllocatorPool {
     private final Pool pool;
     private final Set<String> namespaces;
@@ -26,7 +26,7 @@ final class AllocatorPool {
         this.v6 = new FamilyRanges(this, IpFamily.IPV6);
     }
 
-    /** The namespaces that the pool's {@code serviceAllocation} names or selects; the selectors are evaluated here, once. */
+    /** Evaluates the pool's {@code serviceAllocation} once, and returns the namespaces that it names or selects. */
     static Set<String> namespacesOf(Pool pool, Map<String, Map<String, String>> namespaces) {
         if (pool.serviceAllocation().isEmpty()) {
             return Set.of();
@@ -67,13 +67,18 @@ final class AllocatorPool {
         services--;
     }
 
-    /** Why the Service may not even ask for an address of this pool, or null. Selectors that select no namespace at all leave it open to that. */
+    /**
+     * Returns why the Service may not request an IP of this pool, or null. Selectors that match no namespace at all
+     * leave the pool open to requests.
+     */
     @Nullable
     Why closedOnRequest(Applicant applicant) {
         return closed(applicant, !namespaces.isEmpty());
     }
 
-    /** Why the Service is not given an address of this pool without asking for it, apart from {@code autoAssign}; or null. */
+    /**
+     * Returns why the Service does not get an IP of this pool automatically, apart from {@code autoAssign}, or null.
+     */
     @Nullable
     Why closedWithoutRequest(Applicant applicant) {
         return closed(applicant, boundToNamespaces());

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Service as the allocator sees it when it asks for an address.
+ * The properties of a Service that the allocator needs.
  *
- * @param service whose address it will be
- * @param labels of the Service, for {@code serviceAllocation.serviceSelectors}
- * @param ports without repetition
- * @param sharing with whom it may share
+ * @param service the Service's namespace and name
+ * @param labels the Service's labels, for {@code serviceAllocation.serviceSelectors}
+ * @param ports the Service's ports, without duplicates
+ * @param sharing what another Service must match to share the IP
  */
 public record Applicant(ServiceKey service, Map<String, String> labels, List<ServicePort> ports, SharingKey sharing) {
     public Applicant {

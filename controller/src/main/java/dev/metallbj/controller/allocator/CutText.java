@@ -2,7 +2,10 @@ package dev.metallbj.controller.allocator;
 
 import dev.metallbj.text.Unseen;
 
-/** Texts of users in messages. An annotation may have 256 KiB, a message has room for about 1,000 characters. */
+/**
+ * Truncates user-supplied strings for messages. An annotation can have 256 KiB, but a message only about 1,000
+ * characters.
+ */
 public final class CutText {
     /** Most names have up to 63 characters. */
     private static final int LONG = 100;
@@ -18,13 +21,13 @@ public final class CutText {
                 : '"' + start(text, LONG) + DOTS + "\" (" + text.length() + " characters)";
     }
 
-    /** At most {@code max} characters, those that cannot be seen as escapes; dots at the end say that there was more. */
+    /** Returns at most {@code max} characters, with invisible ones escaped and an ellipsis if truncated. */
     public static String bounded(String text, int max) {
         String shown = Unseen.escaped(text);
         return shown.length() <= max ? shown : start(shown, max - DOTS.length()) + DOTS;
     }
 
-    // Half a character would be refused as broken text.
+    // The API server would reject half of a surrogate pair.
     private static String start(String text, int length) {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }

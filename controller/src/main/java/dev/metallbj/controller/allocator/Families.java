@@ -16,7 +16,10 @@ public enum Families {
     PREFER_DUAL_IPV4_FIRST,
     /** As {@link #DUAL} where a pool can give both, otherwise IPv6 alone, otherwise IPv4 alone. */
     PREFER_DUAL_IPV6_FIRST,
-    /** Two cluster IPs although the policy is {@code SingleStack}, which Kubernetes rules out: keeps two addresses, gets none. */
+    /**
+     * Two cluster IPs with the policy {@code SingleStack}, which Kubernetes rules out. Such a Service keeps two IPs but
+     * gets no new ones.
+     */
     DUAL_BUT_SINGLE_STACK;
 
     private static final List<Families> ONLY_IPV4 = List.of(IPV4);
@@ -35,7 +38,7 @@ public enum Families {
         return primary == IpFamily.IPV4 ? PREFER_DUAL_IPV4_FIRST : PREFER_DUAL_IPV6_FIRST;
     }
 
-    /** Those of one address, or of two of different families. */
+    /** Returns the families of one IP, or of two IPs of different families. */
     public static Families of(List<IpAddress> addresses) {
         return addresses.size() > 1 ? DUAL : only(addresses.getFirst().family());
     }
@@ -45,7 +48,7 @@ public enum Families {
         return this == PREFER_DUAL_IPV4_FIRST || this == PREFER_DUAL_IPV6_FIRST;
     }
 
-    /** What to try, one after the other; none of them is a preference. */
+    /** Returns the family combinations to try, in order. None of them is a preference. */
     List<Families> attempts() {
         return switch (this) {
             case IPV4 -> ONLY_IPV4;
@@ -57,7 +60,10 @@ public enum Families {
         };
     }
 
-    /** What to try in the pools that are meant for a Service, round by round: both families anywhere, then what the first pool has. */
+    /**
+     * Returns the rounds for pools with a matching {@code serviceAllocation}: both families from any pool, then either
+     * family from the first pool.
+     */
     List<List<Families>> roundsOverPinned() {
         List<Families> attempts = attempts();
         return attempts.size() < 2
@@ -65,7 +71,7 @@ public enum Families {
                 : List.of(attempts.subList(0, 1), attempts.subList(1, attempts.size()));
     }
 
-    /** What to try in the other pools, round by round: each family goes before the order of the pools. */
+    /** Returns the rounds for the other pools, in which the family takes precedence over the pool order. */
     List<List<Families>> roundsOverPlain() {
         return attempts().stream().map(List::of).toList();
     }
@@ -75,7 +81,7 @@ public enum Families {
         return family == IpFamily.IPV4 ? needsV4() : needsV6();
     }
 
-    /** Whether one address is not all that is asked for. */
+    /** Returns whether the Service requires or prefers two IPs. */
     public boolean wantsBoth() {
         return needsV4() && needsV6();
     }

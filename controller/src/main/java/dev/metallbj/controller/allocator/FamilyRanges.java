@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a pool has of one address family. */
+/** The ranges of one IP family in a pool. */
 final class FamilyRanges {
     private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -49,8 +49,8 @@ final class FamilyRanges {
     }
 
     /**
-     * The first address, in the order of the list, that is free or that the Service may share; one that is a last resort when there is no other; null if there
-     * is none at all.
+     * Returns the first IP, in range order, that is free or that the Service may share. Falls back to a last-resort IP,
+     * and returns null if there is none.
      */
     @Nullable
     IpAddress choose(Applicant applicant) {
@@ -77,10 +77,10 @@ final class FamilyRanges {
     }
 
     /**
-     * Why the Service can share none of the addresses that are shared under its key: from the lowest that its own kind of Services share, or that
-     * others with the same key but another policy do. O(1), or O(n) in the keys in use where only those others are here.
+     * Explains why the Service cannot join any IP that is shared under its key. Uses the lowest IP with the same key
+     * and policy, or else with the same key only. O(1) in the first case, and O(n) in the keys in use in the second.
      *
-     * @return null if nobody uses the key here
+     * @return null if no Service uses the key here
      */
     @Nullable
     Refusal conflict(Applicant applicant) {
@@ -147,7 +147,7 @@ final class FamilyRanges {
         return inUse;
     }
 
-    /** Addresses that nobody uses, at most 2^63-1. */
+    /** Returns the number of unused IPs, at most 2^63-1. */
     long available() {
         return size.subtract(BigInteger.valueOf(inUse)).min(MAX).longValue();
     }

@@ -7,8 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The free addresses of one range, as intervals that do not touch each other. Every operation costs O(log n) in the number of intervals,
- * which is at most one more than the number of addresses taken; the size of the range costs nothing.
+ * The free addresses of one range, as intervals that do not touch each other. Every operation costs O(log n) in the
+ * number of intervals, which is at most one more than the number of addresses taken; the size of the range costs
+ * nothing.
  */
 final class FreeIntervals {
     private final IpRange range;
@@ -23,10 +24,10 @@ final class FreeIntervals {
     }
 
     /**
-     * The lowest address that may be given out, or null.
+     * Returns the lowest IP that may be assigned, or null.
      *
-     * <p>A buggy address is dropped for good when it comes to the head of the first interval. Cutting all of them out in advance would
-     * make 131,072 intervals of a /8.
+     * <p>A buggy IP is dropped permanently when it reaches the start of the first interval. Removing all of them in
+     * advance would split a /8 into 131,072 intervals.
      */
     @Nullable
     IpAddress lowest() {
@@ -38,7 +39,7 @@ final class FreeIntervals {
         return head == null ? null : head.getKey();
     }
 
-    /** Whether nothing is left; may still say no when only buggy addresses are left, which {@link #lowest()} then finds out. */
+    /** Returns whether no IP is left. Can return false if only buggy IPs remain; {@link #lowest()} detects that. */
     boolean isEmpty() {
         return lastByFirst.isEmpty();
     }

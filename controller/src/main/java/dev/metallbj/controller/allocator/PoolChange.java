@@ -3,10 +3,10 @@ package dev.metallbj.controller.allocator;
 import java.util.List;
 
 /**
- * What a new set of pools did to the Services that had addresses.
+ * The effect of a pool change on the existing assignments.
  *
- * @param changed whether anything is different at all; if not, no Service need be looked at
- * @param lost what was taken away: no single pool contains the addresses any more
- * @param moved Services that kept their addresses, which are now in a pool of another name
+ * @param changed whether any pool differs; if not, no Service needs to be reconciled
+ * @param lost the assignments that ended because no single pool contains their IPs
+ * @param moved the assignments whose IPs now belong to a pool with another name
  */
 public record PoolChange(boolean changed, List<Assignment> lost, List<Assignment> moved) {}

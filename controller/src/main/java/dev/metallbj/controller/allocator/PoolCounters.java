@@ -1,13 +1,13 @@
 package dev.metallbj.controller.allocator;
 
 /**
- * What the status of an {@code IPAddressPool} shows. All are 0 to 2^63-1; more counts as 2^63-1.
+ * The counters in the status of an {@code IPAddressPool}. All saturate at 2^63-1.
  *
- * @param assignedIpv4 addresses in use; one that is shared counts once
+ * @param assignedIpv4 the IPv4 addresses in use; a shared one counts once
  * @param assignedIpv6 the same for IPv6
- * @param availableIpv4 addresses that nobody uses
+ * @param availableIpv4 the unused IPv4 addresses
  * @param availableIpv6 the same for IPv6
- * @param services how many Services have their addresses from this pool
+ * @param services the number of Services with IPs from this pool
  */
 public record PoolCounters(long assignedIpv4, long assignedIpv6, long availableIpv4, long availableIpv6, int services) {
     /** Addresses of both families that the pool may give out or has given out. */

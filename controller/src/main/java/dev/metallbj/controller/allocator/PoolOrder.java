@@ -3,15 +3,16 @@ package dev.metallbj.controller.allocator;
 import dev.metallbj.config.ServiceAllocation;
 import java.util.Comparator;
 
-/** In which order pools are tried for a Service that asks for none (behaviour 4.3). */
+/** The order in which pools are tried for a Service that requests none (behaviour 4.3). */
 final class PoolOrder {
     /** For pools without a {@code serviceAllocation}: by name. */
     static final Comparator<AllocatorPool> PLAIN = Comparator.comparing(AllocatorPool::name);
 
     /**
-     * For pools with one: by priority, none last; among equal ones those that name namespaces before the others, each by name. Without a
-     * priority it is the other way round, and the others come in reverse order of their names: that is what MetalLB's sort leaves behind,
-     * and addresses must not move when one controller replaces the other.
+     * Orders pools with a {@code serviceAllocation} by priority, with no priority last. At equal priority, pools that
+     * are bound to namespaces come first, and each group is ordered by name. Without a priority, the unbound pools come
+     * first, in reverse name order. This is the result of MetalLB's sort, and IPs must not move when one controller
+     * replaces the other.
      */
     static final Comparator<AllocatorPool> PINNED = (a, b) -> {
         int priorityA = priority(a);

@@ -39,7 +39,7 @@ final class PoolRange {
         return range;
     }
 
-    /** Those of its addresses that nobody occupies. */
+    /** Returns the IPs of this range that are not occupied. */
     FreeIntervals free() {
         return free;
     }
@@ -68,7 +68,7 @@ final class PoolRange {
         }
     }
 
-    /** The address is closed to all who do not share it. */
+    /** Closes the IP to Services that do not share it. */
     void occupy(AddressUse use) {
         if (lastResort.contains(use.address())) {
             lastResort.remove(use.address());
@@ -78,7 +78,7 @@ final class PoolRange {
         owner.occupied(this, use);
     }
 
-    /** The address is open to everybody again. */
+    /** Makes the IP available to all Services again. */
     void vacate(AddressUse use) {
         owner.vacated(this, use);
         free.free(use.address());

@@ -57,7 +57,7 @@ final class PoolTable {
         return pinned;
     }
 
-    /** The others, tried after those. */
+    /** Returns the pools without a {@code serviceAllocation}, which are tried last. */
     List<AllocatorPool> plain() {
         return plain;
     }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why a Service got no address. Nothing was changed in the allocator.
+ * The reason why a Service got no IP. The allocator is unchanged.
  *
- * <p>Each carries what a person needs to see what would be right: who is in the way, and what differs.
+ * <p>Each reason carries what a user needs to fix it, such as the conflicting Service and the field that differs.
  */
 public sealed interface Refusal extends Allocation {
     /**
-     * For conditions, events and logs: the words of MetalLB, which people search for, and then what it does not say. At most about 1,000
-     * characters.
+     * Returns the message for conditions, Events and logs, of at most about 1,000 characters. It starts with MetalLB's
+     * wording, which users search for, and then adds details.
      */
     String message();
 
@@ -45,7 +45,7 @@ public sealed interface Refusal extends Allocation {
         }
     }
 
-    /** Both addresses are of one family; a Service has at most one of each. */
+    /** Both IPs have the same family, but a Service can have only one of each. */
     record SameFamily(IpAddress first, IpAddress second) implements Refusal {
         @Override
         public String message() {
@@ -103,7 +103,7 @@ public sealed interface Refusal extends Allocation {
         }
     }
 
-    /** The Service already has addresses, but of other families than it now asks for. */
+    /** The Service already has IPs, but now needs other families. */
     record WrongFamily(Families assigned, Families wanted) implements Refusal {
         @Override
         public String message() {
@@ -113,10 +113,10 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * No pool that was open to the Service had an address for it.
+     * No pool that the Service may use has a free IP.
      *
-     * @param service who asked
-     * @param pools those that were tried, in that order, then those that are closed to the Service
+     * @param service the Service that needs an IP
+     * @param pools the pools that were tried, in order, and then those that the Service may not use
      */
     record Exhausted(ServiceKey service, List<PoolReason> pools) implements Refusal {
         @Override
@@ -136,10 +136,10 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * Why one pool had nothing for a Service.
+     * The reason why one pool has no IP for a Service.
      *
-     * @param lacking the family of which it had none, where it is one of two that the Service needs
-     * @param conflict what kept the Service from sharing an address there under its own key
+     * @param lacking the missing family, if the Service needs two
+     * @param conflict what prevents the Service from sharing an IP of the pool under its key
      */
     record PoolReason(String pool, Why why, Optional<IpFamily> lacking, Optional<Refusal> conflict) {
         /** A reason without particulars. */
@@ -148,7 +148,7 @@ public sealed interface Refusal extends Allocation {
         }
     }
 
-    /** What was wrong with a pool. */
+    /** The reasons for which a pool is unsuitable. */
     enum Why {
         /** Every address is taken, and none of them can be shared. */
         FULL,

@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of one pool and family that Services with one sharing key are on, in the order in which the pool hands out addresses.
+ * The IPs of one pool and family that are shared under one key, in the pool's assignment order.
  *
- * <p>Looking for one with free ports goes through them from the lowest: O(n) in the addresses under one key of which a port is taken.
- * That is one or a few in practice, because an address takes as many Services as there are ports.
+ * <p>The search for free ports starts at the lowest IP, so it is O(n) in the IPs on which a port conflicts. In practice
+ * there are few, because an IP can hold as many Services as there are ports.
  */
 final class SharingGroup {
     private static final Comparator<AddressUse> ORDER = (a, b) -> {
@@ -32,10 +32,9 @@ final class SharingGroup {
     }
 
     /**
-     * The first address that a Service with this key and these ports may join.
+     * Returns the first IP that a Service with this key and these ports may join, or null.
      *
-     * @param limit only addresses before this one, which is in {@code limitRange}; null = all of them
-     * @return null if there is none
+     * @param limit considers only IPs before this one, which is in {@code limitRange}; null for no limit
      */
     @Nullable
     AddressUse first(Applicant applicant, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
@@ -50,7 +49,7 @@ final class SharingGroup {
         return null;
     }
 
-    /** What keeps the Service from the lowest of these addresses; null = nothing. */
+    /** Returns what prevents the Service from joining the lowest of these IPs, or null. */
     @Nullable
     Refusal conflict(Applicant applicant) {
         return uses.isEmpty() ? null : uses.first().objection(applicant);

@@ -1,11 +1,11 @@
 package dev.metallbj.controller.allocator;
 
 /**
- * What two Services must have in common to share an address (behaviour 3.3).
+ * What two Services must have in common to share an IP (behaviour 3.3).
  *
- * @param key the annotation's value; empty = does not share
- * @param backend the Service's selector as text when its {@code externalTrafficPolicy} is {@code Local}, because then only the nodes of
- *     its endpoints can serve the address; empty for {@code Cluster}
+ * @param key the annotation's value; empty if the Service does not share
+ * @param backend the Service's selector if its {@code externalTrafficPolicy} is {@code Local}, because only the nodes
+ *     of its endpoints can then serve the IP; empty for {@code Cluster}
  */
 public record SharingKey(String key, String backend) {
     /** Of a Service that does not share. */

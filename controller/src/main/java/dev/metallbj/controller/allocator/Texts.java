@@ -9,16 +9,19 @@ import dev.metallbj.controller.allocator.Refusal.Why;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The words of refusals: those of MetalLB, which people search for in their logs, and behind them what differs and what would help. */
+/**
+ * Formats allocation failures. Each message starts with MetalLB's wording, which users search for, and continues with
+ * the cause and a suggested fix.
+ */
 final class Texts {
-    // An Event has room for 1024 characters; a name may have 253, and other words come before and behind the list.
+    // An Event has room for 1,024 characters. A name can take 253, and more text surrounds the list.
     private static final int ROOM = 600;
 
     private static final int NAMED_POOLS = 5;
 
     private Texts() {}
 
-    /** {@code ["192.0.2.1" "2001:db8::1"]}: blank between, no comma. */
+    /** Formats IPs as {@code ["192.0.2.1" "2001:db8::1"]}, separated by spaces. */
     static String list(List<IpAddress> addresses) {
         StringBuilder text = new StringBuilder("[");
         for (IpAddress address : addresses) {
@@ -74,7 +77,7 @@ final class Texts {
                 : "none of the serviceSelectors in its serviceAllocation match the service's labels";
     }
 
-    /** What keeps two Services from sharing an address. */
+    /** Describes what prevents two Services from sharing an IP. */
     static String difference(IpAddress address, SharingKey theirs, SharingKey own) {
         if (theirs.key().isEmpty()) {
             return address
@@ -114,7 +117,7 @@ final class Texts {
         };
     }
 
-    /** Names a character that no name has, as the text alone would look right. */
+    /** Points out a character that is invalid in a name, because the name can appear correct without this hint. */
     static String foreign(String name) {
         return ForeignCharacter.in(name).map(found -> ", which has " + found).orElse("");
     }

@@ -1,9 +1,8 @@
 /**
- * Which Service has which address, and which one comes next.
+ * Tracks which Service has which IP, and chooses the next one.
  *
- * <p>Owns: the assignments, the free intervals of every pool, who shares an address with whom, the counters of the pools. Runs on the
- * thread of the Service reconciler, the only one that may call it. Pure: no I/O, no clock, no randomness, no logging. Must not know:
- * Kubernetes objects, events, statuses. Source: behaviour 3 and 4.
+ * <p>Owns the assignments, the free intervals, the sharing groups and the pool counters. Pure; only the reconciler
+ * thread may call it. It has no knowledge of Kubernetes objects, Events or statuses. Specification: behaviour 3 and 4.
  */
 @NullMarked
 package dev.metallbj.controller.allocator;

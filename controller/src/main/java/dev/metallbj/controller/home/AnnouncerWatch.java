@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Which nodes can announce, by their Nodes, the speakers' Pods and the advertisements. A change costs a look at one object; what all of them mean together
- * is worked out when somebody asks.
+ * Determines which nodes can announce, from the Nodes, the speaker Pods and the advertisements. A change updates one
+ * entry, and the combined result is computed on demand.
  */
 final class AnnouncerWatch implements AutoCloseable {
     /** In every set of labels that the chart gives them. */
@@ -57,15 +57,16 @@ final class AnnouncerWatch implements AutoCloseable {
     private Announcers last = new Announcers(Map.of(), Set.of(), List.of());
 
     /**
-     * Watches nothing yet.
+     * Creates the watches without starting them.
      *
-     * @param client through which nobody else watches Pods
-     * @param namespace the operator's
-     * @param listener receives each node whose speaker Pod changed its readiness or version; on the client's thread, must not block
+     * @param client must not be used for another watch of Pods
+     * @param namespace the controller's namespace
+     * @param listener receives each node whose speaker Pod changed its readiness or version; runs on the client's
+     *     thread and must not block
      */
     AnnouncerWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
-        // What a watch tells is read as the class that the client knows for the kind.
+        // The client deserializes watch events into the class that is registered for their kind.
         client.getKubernetesSerialization().registerKubernetesResource(SpeakerPod.class);
         podWatch = new Informers(client);
         speakerPods = Selection.in(namespace, SpeakerPod.class).with(SPEAKERS);
@@ -113,7 +114,10 @@ final class AnnouncerWatch implements AutoCloseable {
         return Optional.of(last);
     }
 
-    /** Whether its speaker is ready, as far as anybody knows: without any ready Pod those of the speakers may have other labels. Any thread. */
+    /**
+     * Returns whether the node's speaker may be ready. If no ready Pod is known at all, the speakers may have other
+     * labels, so this returns true. Any thread.
+     */
     boolean mayHaveReadySpeaker(String node) {
         return speaking.isEmpty() || speaking.containsValue(node);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public record ImageProcessors(List<String> made) {
     private static final String SYSTEM = "kubernetes.io/os";
 
-    /** What the speakers' Pods are kept away by, so that the label counts and not {@code status.nodeInfo}. */
+    /** The speaker Pods are scheduled by this label, so it counts instead of {@code status.nodeInfo}. */
     private static final String PROCESSOR = "kubernetes.io/arch";
 
     public ImageProcessors {
@@ -20,9 +20,10 @@ public record ImageProcessors(List<String> made) {
     }
 
     /**
-     * The processor of a node if there is no image for it; an empty text = its label is missing. Where there is no Linux no speaker is missed.
+     * Returns the node's CPU architecture if there is no image for it, or an empty string if the label is missing.
+     * Nodes that do not run Linux need no speaker.
      *
-     * @param labels of the node
+     * @param labels the node's labels
      */
     public Optional<String> missing(Map<String, String> labels) {
         if (made.isEmpty() || !"linux".equals(labels.get(SYSTEM))) {
@@ -41,7 +42,7 @@ public record ImageProcessors(List<String> made) {
                         : "has the CPU architecture " + processor + " (label " + PROCESSOR + ")");
     }
 
-    /** What helps. */
+    /** Returns the suggested fix. */
     public String remedy(String processor) {
         return processor.isEmpty()
                 ? "Restart the node's kubelet, which sets the label"

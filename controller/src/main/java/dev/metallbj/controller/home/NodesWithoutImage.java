@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says on a Node why no speaker runs there: the speakers' image is not made for its processor. Once, and again when the node has become another one; of
- * several controllers the leader says it. Any thread.
+ * Emits an Event on each Node whose CPU architecture the speaker image does not support. Only the leader emits it,
+ * once, and again if the Node changes. Any thread.
  */
 public final class NodesWithoutImage {
 
@@ -30,7 +30,7 @@ public final class NodesWithoutImage {
     private final Set<String> said = new HashSet<>();
     private boolean leads;
 
-    /** @param made the processors that there are images for; none = nothing is known, and nothing said */
+    /** @param made the supported CPU architectures; if empty, no Event is emitted */
     public NodesWithoutImage(List<String> made, EventRecorder events) {
         this(
                 made,
@@ -38,13 +38,13 @@ public final class NodesWithoutImage {
                         ObjectRef.node(node), EventRecorder.Type.WARNING, "NoImageForProcessor", message));
     }
 
-    /** @param warning takes a node's name and what is said on it; must not block */
+    /** @param warning receives a node's name and the Event's message; must not block */
     NodesWithoutImage(List<String> made, BiConsumer<String, String> warning) {
         this.processors = new ImageProcessors(made);
         this.warning = warning;
     }
 
-    /** Is to be told of every change of a Node. */
+    /** Must be called for every change of a Node. */
     public synchronized void nodeChanged(Change<Node> change) {
         String node = change.key();
         Optional<String> processor =

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A Pod, as far as whether its node has a ready speaker goes, and why not. The setters are for the deserialiser only. */
+/**
+ * The fields of a Pod that show whether its speaker is ready, and why not. The setters are for deserialization only.
+ */
 @Group("")
 @Version("v1")
 @Kind("Pod")
@@ -49,7 +51,7 @@ final class SpeakerPod extends SlimObject implements Namespaced {
                             .findFirst();
         }
 
-        /** What the first container that does not run waits for. */
+        /** Returns the waiting reason of the first container that is not running. */
         private String problem() {
             if (containerStatuses != null) {
                 for (ContainerStatus one : containerStatuses) {
@@ -62,7 +64,7 @@ final class SpeakerPod extends SlimObject implements Namespaced {
         }
     }
 
-    /** {@code status.containerStatuses[]}: only what a container waits for. */
+    /** An entry of {@code status.containerStatuses}, reduced to its waiting reason. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContainerStatus(@Nullable State state) {}
 
@@ -92,12 +94,12 @@ final class SpeakerPod extends SlimObject implements Namespaced {
         return node;
     }
 
-    /** By its label, or else by its image; empty when neither says. */
+    /** Returns the version from the label or else the image tag; empty if neither has one. */
     String version() {
         return version;
     }
 
-    /** What a container of it waits for, in one word; empty when none does. */
+    /** Returns the waiting reason of a container; empty if none is waiting. */
     String problem() {
         return problem;
     }

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** What speakers say in their ConfigurationStates about Services that they announce and that are at home elsewhere, or nowhere (behaviour 1.4). */
+/**
+ * Watches the speakers' ConfigurationStates for their versions, and for the Services that they announce without being
+ * the home node (behaviour 1.4).
+ */
 final class SpeakerStateWatch implements AutoCloseable {
     private static final String SPEAKERS = "metallb.io/component-type=speaker";
 
@@ -31,10 +34,11 @@ final class SpeakerStateWatch implements AutoCloseable {
     private final Set<String> older = ConcurrentHashMap.newKeySet();
 
     /**
-     * Watches nothing yet.
+     * Creates the watch without starting it.
      *
-     * @param namespace the operator's
-     * @param listener is told of each object that names others now; on the client's thread, must not block
+     * @param namespace the controller's namespace
+     * @param listener receives the name of each object whose Services or version changed; runs on the client's thread
+     *     and must not block
      */
     SpeakerStateWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;

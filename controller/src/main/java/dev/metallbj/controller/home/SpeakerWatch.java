@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Who can announce, and which Services speakers announce away from their homes. What may not be watched is left out, and the log names it once. */
+/**
+ * Provides the nodes that can announce, and the Services that speakers announce away from their home nodes. A watch
+ * that RBAC forbids is skipped and logged once.
+ */
 public final class SpeakerWatch implements AutoCloseable {
     /** Of the speakers' ConfigurationStates; the node's name follows. */
     private static final String PREFIX = Component.speaker("").name();
@@ -27,10 +30,10 @@ public final class SpeakerWatch implements AutoCloseable {
     private volatile Consumer<String> listener = _ -> {};
 
     /**
-     * Watches nothing yet.
+     * Creates the watches without starting them.
      *
-     * @param client through which nobody else watches Pods
-     * @param namespace the operator's
+     * @param client must not be used for another watch of Pods
+     * @param namespace the controller's namespace
      */
     public SpeakerWatch(KubernetesClient client, String namespace) {
         this.announcers = new AnnouncerWatch(client, namespace, node -> listener.accept(node));
@@ -40,9 +43,10 @@ public final class SpeakerWatch implements AutoCloseable {
     }
 
     /**
-     * Begins to watch; returns at once.
+     * Starts the watches and returns at once.
      *
-     * @param told of each node for which {@link #awayFromHome} may have another answer now; on the client's thread, must not block
+     * @param told receives each node whose speaker's readiness, version or report changed; runs on the client's thread
+     *     and must not block
      */
     public void start(WatchRights rights, Consumer<String> told) {
         listener = told;
@@ -50,7 +54,7 @@ public final class SpeakerWatch implements AutoCloseable {
         reports.start(rights);
     }
 
-    /** Is to be told of every change of a Node: two watches of them would cost twice as much. On the client's thread. */
+    /** Must be called for every change of a Node, which saves a second watch. Runs on the client's thread. */
     public void nodeChanged(Change<Node> change) {
         announcers.nodeChanged(change);
     }
@@ -60,7 +64,9 @@ public final class SpeakerWatch implements AutoCloseable {
         return announcers.now();
     }
 
-    /** Every speaker's Pod that is bound to a node, as last seen; several of a node while one takes the place of another. Any thread. */
+    /**
+     * Visits every speaker Pod that is bound to a node. A node has several while its Pod is being replaced. Any thread.
+     */
     public void forEachPod(Consumer<SpeakerInfo> reader) {
         announcers.forEachPod(reader);
     }
@@ -82,7 +88,10 @@ public final class SpeakerWatch implements AutoCloseable {
         return nodes;
     }
 
-    /** The Services that the speaker of this node announces for some time already and that are not at home there. What one that is gone has said last does not count. Any thread. */
+    /**
+     * Returns the Services that this node's speaker reports as announced away from their home nodes. The last report of
+     * a speaker that is gone does not count. Any thread.
+     */
     public Set<ServiceKey> awayFromHome(String node) {
         return announcers.mayHaveReadySpeaker(node)
                 ? reports.of(Component.speaker(node).name())
@@ -95,8 +104,8 @@ public final class SpeakerWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether any speaker reads the home node only from the annotation. A Pod shows its version before the speaker
-     * starts, and the speaker's own report covers images with other tags. Any thread.
+     * Returns whether any speaker reads the home node only from the annotation. A Pod shows its version before the
+     * speaker starts, and the speaker's own report covers images with other tags. Any thread.
      */
     public boolean hasOlderSpeakers() {
         return announcers.hasOlderPods()
@@ -110,7 +119,10 @@ public final class SpeakerWatch implements AutoCloseable {
         return statuses;
     }
 
-    /** Whose state it is. One that is as long as a name may be can have been cut, and tells only those who know the nodes. */
+    /**
+     * Returns the node of a ConfigurationState. A name of the maximum length may be truncated, so it is compared with
+     * the known nodes.
+     */
     private Optional<String> node(String object) {
         if (object.startsWith(PREFIX) && object.length() < BoundedText.MAX_NAME) {
             return Optional.of(object.substring(PREFIX.length()));

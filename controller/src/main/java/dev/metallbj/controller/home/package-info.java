@@ -1,9 +1,10 @@
 /**
- * What the controller sees of the nodes that announce: their speakers, the advertisements, and what speakers say about Services that are not at home there;
- * and which nodes cannot, because the speakers' image is not made for them.
+ * Watches the inputs for home nodes: speaker Pods, advertisements and speaker reports. Also reports nodes whose CPU
+ * architecture has no speaker image.
  *
- * <p>Owns: these watches, apart from all others, because addresses are given out without them too. An edge: listeners run on the client's callback thread,
- * the answers are the reconciler's. Must not know: Services, and how a home is chosen ({@link dev.metallbj.controller.home.choice}).
+ * <p>These watches are separate from all others, because IP assignment must work without them. Listeners run on the
+ * client's callback thread, and the reconciler thread reads the results. The choice itself is in
+ * {@link dev.metallbj.controller.home.choice}.
  */
 @NullMarked
 package dev.metallbj.controller.home;

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches pools and namespaces and says which configuration is in force. A set of pools that cannot be one leaves the last good one in force, with
- * one log line and {@code metallb_k8s_client_config_stale_bool} 1, until it is corrected.
+ * Watches pools and Namespaces, and provides the configuration in effect. While the pools are invalid, the last valid
+ * configuration stays in effect, an error is logged once, and {@code metallb_k8s_client_config_stale_bool} is 1.
  *
  * @param <P> the primary resource of the operator that this source belongs to
  */
@@ -32,20 +32,20 @@ public final class ConfigSource<P extends HasMetadata> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfigSource.class);
 
-    /** Is told of every other configuration; on the reconciler's thread. */
+    /** Receives each new configuration on the reconciler thread. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * From now on these pools count.
+         * Applies these pools.
          *
-         * @param namespaces every namespace with its labels; empty when no pool asks for them
+         * @param namespaces every namespace with its labels; empty if no pool selects namespaces
          */
         void configure(Config config, Map<String, Map<String, String>> namespaces);
     }
 
-    /** Is told what there is, and what it means; on the reconciler's thread. */
+    /** Receives the stored pools and their validation result on the reconciler thread. */
     public interface Observer {
-        /** These are the pools now; told after every change, also of their statuses. */
+        /** Called with all pools after every change, including changes of their statuses. */
         void exist(List<IPAddressPool> pools);
 
         /** They mean this, whether it could be put in force or not. */
@@ -93,7 +93,7 @@ public final class ConfigSource<P extends HasMetadata> {
         return List.of(watchedPools, watchedNamespaces);
     }
 
-    /** All caches have been read once: from now on the listener is told. On the reconciler's thread. */
+    /** Starts to notify the listener. Call this on the reconciler thread once all caches are synced. */
     public void begin(Listener listener) {
         this.listener = Optional.of(listener);
         read();
@@ -189,7 +189,7 @@ public final class ConfigSource<P extends HasMetadata> {
         return pools == null ? List.of() : pools();
     }
 
-    /** The labels of a namespace as last seen; none of one that is not known. Any thread. */
+    /** Returns the labels of a namespace; empty if it is unknown. Any thread. */
     public Map<String, String> labelsOf(String namespace) {
         return namespaces == null ? Map.of() : labels().getOrDefault(namespace, Map.of());
     }

@@ -11,10 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * MetalLB's configuration before version 0.13, the ConfigMap {@code config}, which nobody reads any more: whoever has it and no pool is to be told. It is
- * looked for only while pools are missing, with one request on a thread that ends with it; a role that does not allow it costs nothing but the hint.
+ * Detects the ConfigMap {@code config}, which MetalLB used before version 0.13, so that users who have it and no pool
+ * get a hint. It is read only while there are no pools, with one request on a temporary thread. If RBAC forbids that,
+ * only the hint is lost.
  *
- * <p>All methods are called on the reconciler's thread.
+ * <p>All methods are called on the reconciler thread.
  */
 public final class OldConfigMap {
 
@@ -22,7 +23,7 @@ public final class OldConfigMap {
 
     private static final String NAME = "config";
 
-    /** The part of it that pools have replaced; a ConfigMap without it is somebody else's. */
+    /** The section that pools have replaced. A ConfigMap without it belongs to another application. */
     private static final String POOLS = "address-pools";
 
     /** The typed ConfigMap would bring classes along that are of no other use here. */
@@ -38,7 +39,7 @@ public final class OldConfigMap {
         ABSENT,
         /** No role allows the question, and asking again would only fill the API server's audit log. */
         FORBIDDEN,
-        /** The API server did not say. */
+        /** The request failed. */
         NONE
     }
 
@@ -48,10 +49,10 @@ public final class OldConfigMap {
     private Answer last = Answer.NONE;
 
     /**
-     * Looks at nothing yet.
+     * Makes no request yet.
      *
-     * @param namespace the operator's
-     * @param reconciler the reconciler's thread
+     * @param namespace the controller's namespace
+     * @param reconciler the reconciler thread
      */
     public OldConfigMap(KubernetesClient client, String namespace, Executor reconciler) {
         this.client = client;
@@ -59,12 +60,15 @@ public final class OldConfigMap {
         this.reconciler = reconciler;
     }
 
-    /** Namespace and name, if it was there at the last look. */
+    /** Returns the namespace and name of the ConfigMap, if the last check found it. */
     public Optional<String> found() {
         return last == Answer.THERE ? Optional.of(namespace + "/" + NAME) : Optional.empty();
     }
 
-    /** Looks now. {@code then} runs on the reconciler's thread when the answer is known, or that there is none. */
+    /**
+     * Checks for the ConfigMap, and runs {@code then} on the reconciler thread when the request has succeeded or
+     * failed.
+     */
     public void look(Runnable then) {
         if (last == Answer.FORBIDDEN) {
             then.run();

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A cache of objects that concern all primary resources at once. JOSDK would reconcile each of these for every change, in no order; this source
- * only says that something changed, and what has to be done is done in one pass.
+ * A cache of objects that affect all primary resources. JOSDK would reconcile each primary resource for every change,
+ * in arbitrary order. This source only signals a change, so that one ordered pass can handle it.
  *
- * @param <R> what is watched
+ * @param <R> the watched resource
  * @param <P> the primary resource
  */
 final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> extends InformerEventSource<R, P> {
@@ -23,11 +23,12 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
     private final Runnable touched;
 
     /**
-     * @param name of the source, unique in the operator
-     * @param namespace to watch; empty = objects of the whole cluster
-     * @param changed is called when what users want may be another: objects came, went, or have another spec or other labels
-     * @param touched is called for all other changes, such as that of a status. Both on the client's thread, also before the first sync; they
-     *     must not block
+     * Creates the source. Both callbacks run on the client's thread, also before the first sync, and must not block.
+     *
+     * @param name a name that is unique in the operator
+     * @param namespace the namespace to watch; empty for the whole cluster
+     * @param changed called when an object is created or deleted, or its spec or labels change
+     * @param touched called for all other changes, such as status updates
      */
     SharedEventSource(
             String name,

@@ -1,9 +1,9 @@
 /**
- * From the custom resources of the operator's namespace to the configuration in force, and whether there is one that is not read any more.
+ * Builds the configuration in effect from the custom resources, and detects a legacy ConfigMap.
  *
- * <p>Owns: the caches of IPAddressPools and namespaces, and which {@link dev.metallbj.config.Config} is the last good one. An edge: the caches
- * are filled by the client's thread; reading them and putting a configuration in force happens on the reconciler's thread. Must not know: Services
- * and what becomes of them. Source: behaviour 1.
+ * <p>Owns the caches of IPAddressPools and Namespaces, and the last valid {@link dev.metallbj.config.Config}. The
+ * client's thread fills the caches, and the reconciler thread applies them. It has no knowledge of Services.
+ * Specification: behaviour 1.
  */
 @NullMarked
 package dev.metallbj.controller.pool;

@@ -44,11 +44,11 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /**
- * Decides about Services in one term of leadership, and has the decisions carried out. Owner of the term's allocator; all methods are called on the
- * reconciler's thread.
+ * Reconciles Services during one leadership term, and owns that term's allocator. All methods are called on the
+ * reconciler thread.
  *
- * <p>Nothing is decided before the first configuration: then every status is taken into account first, and only then are addresses given out. So a
- * restart costs no Service its address.
+ * <p>Nothing is decided before the first configuration. The loop then reads every status before it assigns any IP, so
+ * no Service loses its IP in a restart.
  */
 final class AssignmentLoop implements StatusWriteQueue.Owner {
 
@@ -66,10 +66,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final WriteConflictDetector contests = new WriteConflictDetector();
     private final AssignmentReporter report;
     private final Runnable afterwards;
-    // Services to look at, in this order. Filled while one is planned, so that a chain of consequences needs no
-    // recursion.
+    // The Services to reconcile, in order. Planning a Service can add more, which avoids recursion.
     private final SequencedSet<ServiceKey> agenda = new LinkedHashSet<>();
-    // When Services are looked at again that keep for a while what they could not be given now.
+    // The times at which grace periods end.
     private final Set<Long> alarms = new HashSet<>();
     private boolean counting;
     private boolean held;
@@ -87,14 +86,14 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * Without a configuration yet.
+     * Creates a loop without a configuration.
      *
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param annotationCopies whether to copy the home node and the address history into annotations
-     * @param inputs what homes are chosen by
-     * @param requests runs what blocks
-     * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
-     * @param afterwards is called when allocator or waiting Services may have changed
+     * @param inputs the inputs for choosing home nodes
+     * @param requests runs the blocking API requests
+     * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
+     * @param afterwards called when the allocator or the pending Services may have changed
      */
     AssignmentLoop(
             String lbClass,
@@ -121,9 +120,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * Puts other pools in force, and looks at every Service: first those that have an address in their status, so that nobody takes it from them,
-     * then the others in the order in which they were created. What changes nothing for any Service, such as a label of a namespace that no pool
-     * asks for, is over at once.
+     * Applies new pools and reconciles every Service. Those with an IP come first, so that they keep it, and the others
+     * follow in creation order. Returns at once if the change affects no pool, such as a namespace label that no pool
+     * selects.
      *
      * @param namespaces every namespace with its labels
      */
@@ -147,7 +146,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         reconcileAll();
     }
 
-    /** Says which addresses nodes have, each with the name of one; nobody loses any by that. */
+    /** Sets the node name for each node IP. No Service loses an IP as a result. */
     void setNodes(Map<IpAddress, String> nodes) {
         allocator.setNodes(nodes);
     }
@@ -168,9 +167,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * What those are told who wait without any pool.
+     * Updates the message for Services that are pending because there is no pool.
      *
-     * @param oldConfigMap a configuration that is not read any more, if there is one
+     * @param oldConfigMap the legacy ConfigMap, if there is one
      */
     void explainMissingPools(Optional<String> oldConfigMap) {
         boolean news = planner.explainMissingPools(oldConfigMap);
@@ -198,9 +197,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * Chooses the home of this Service anew.
+     * Chooses the home node of this Service again.
      *
-     * @param announcer the node that has announced it for some time; empty = not known
+     * @param announcer the confirmed announcing node; empty if unknown
      */
     void correctHome(ServiceKey service, Optional<String> announcer) {
         if (services.latest(service).isPresent()) {
@@ -214,12 +213,15 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return services.latest(service).flatMap(Service::home).map(HomeNode::name);
     }
 
-    /** Services whose users want another home: from now on they are given one, because speakers have had the time to say where each is now. */
+    /**
+     * Returns the Services whose users asked for rebalancing. Call this once the speakers have had time to report;
+     * later requests are handled at once.
+     */
     List<ServiceKey> rebalanceRequests() {
         return homes.rebalanceRequests(ours());
     }
 
-    /** What is known is incomplete: changes are taken in, and decided on only when {@link #resume} says that nothing is missing. */
+    /** Suspends decisions while the cache is incomplete. Changes are queued until {@link #resume}. */
     void hold() {
         held = true;
         services.forgetAnswers();
@@ -242,7 +244,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** For good: nothing is decided or sent any more. A write that is under way is still told of when it turns out to be done. */
+    /** Ends the loop permanently. A write that is in flight is still reported if it succeeds. */
     void end() {
         phase = Phase.ENDED;
         agenda.clear();
@@ -279,7 +281,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return allocator.counters();
     }
 
-    /** What the condition of a Service says, in words; empty if it says nothing. */
+    /** Returns the message of the Service's Assigned condition; empty if there is none. */
     String words(ServiceKey service) {
         return services.latest(service)
                 .flatMap(ServiceViews::condition)
@@ -402,7 +404,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return plan;
     }
 
-    /** The Services of one pool have one time in common. */
+    /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
     private void reconcileAgainAt(long time) {
         if (alarms.add(time)) {
             thread.after(Duration.ofNanos(time - System.nanoTime()), () -> {
@@ -415,7 +417,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** While another controller undoes what is written, deciding at once would only make it write again. */
+    /** While another controller reverts our writes, an immediate write would only trigger the next revert. */
     private boolean isPausedByConflict(ServiceKey key) {
         long now = System.nanoTime();
         if (!contests.isPaused(key, now)) {
@@ -430,8 +432,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * While a write is under way nothing else is written, and the Service is decided on again afterwards. One that waits gets its address all the
-     * same, or a younger one would take it meanwhile.
+     * Reserves an IP for a pending Service whose write is in flight, because a younger Service could otherwise take it.
+     * Nothing is written until the Service is reconciled again.
      */
     private void reserve(Service service, ServiceView view) {
         if (waiting.waiting(view.key()).isEmpty() || !planner.isOurs(view)) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns plans into changes on their way to the API server, each with all the events that belong to it: also those of an attempt that did not get through, and
- * of what was decided while another write was under way. On the reconciler's thread.
+ * Turns plans into status changes and submits them. A change also carries the Events of failed attempts, and of plans
+ * made while another write was in flight. Used on the reconciler thread.
  */
 final class PlanSubmitter {
     private final StatusWriteQueue writes;
@@ -26,7 +26,9 @@ final class PlanSubmitter {
         this.report = report;
     }
 
-    /** A write is under way: this plan gives the Service an address, and is made again afterwards. */
+    /**
+     * Remembers the Events of a plan that assigns an IP while a write is in flight. The plan is made again afterwards.
+     */
     void reserve(Service service, Plan plan) {
         if (plan.write().isPresent() && plan.after().isPresent()) {
             reserved.put(
@@ -35,18 +37,18 @@ final class PlanSubmitter {
         }
     }
 
-    /** The Service is gone, or none of ours. */
+    /** Forgets a Service that was deleted or is no longer managed by this controller. */
     void forget(ServiceKey service) {
         reserved.remove(service);
     }
 
     /**
-     * Has written what the plan asks for, and says what it says.
+     * Submits the plan's write, or reports its Events if there is nothing to write.
      *
      * @param state the home node and address history that the Service should have
-     * @param now whether to write even what can wait
-     * @param found whether this is the first look at the Service after a start
-     * @return false when there is something to write that can wait; then nothing was done
+     * @param now whether to submit a write that could be deferred
+     * @param found whether this is the first pass after a start
+     * @return false if the write was deferred, in which case nothing was done
      */
     boolean carryOut(Service service, ServiceView view, Plan plan, StoredState state, boolean now, boolean found) {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
@@ -63,7 +65,7 @@ final class PlanSubmitter {
             writes.submit(before.map(change::after).orElse(change));
             return true;
         }
-        // The answer to a write was lost, but the write was not.
+        // The write succeeded, but its response was lost.
         earlier.filter(change -> change.isDoneIn(service)).ifPresent(report::written);
         if (found) {
             report.found(service, plan.events());

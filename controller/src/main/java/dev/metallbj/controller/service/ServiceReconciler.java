@@ -48,25 +48,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where JOSDK and our own loop meet: JOSDK watches, keeps the caches and says on the reconciler's thread which Service changed; the loop decides
- * and writes. JOSDK's own writes, retries and finalizers are not used: a retry of one Service must not overtake the order in which Services wait.
+ * Connects JOSDK to {@link AssignmentLoop}. JOSDK runs the watches and caches and reports changed Services on the
+ * reconciler thread, and the loop decides and writes. JOSDK's writes, retries and finalizers are not used, because a
+ * retry must not change the order in which pending Services are served.
  *
- * <p>Only in a term of leadership is there a loop. It begins with all statuses as they are, and everything it knows ends with it; a standby keeps
- * the caches and shows no series of the allocator, which would count double.
+ * <p>A loop exists only during a leadership term, and starts from the stored statuses. A standby keeps its caches but
+ * exposes no allocator metrics, which would be counted twice.
  */
 public final class ServiceReconciler implements Reconciler<Service>, Leadership.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceReconciler.class);
 
-    /** At rest a program is silent but for one line this often (behaviour 10). */
+    /** The interval of the log line about pending Services, which is the only output while idle (behaviour 10). */
     private static final Duration PENDING_LINE = Duration.ofMinutes(10);
 
     /** Counting the pools once for many Services that change together. */
     private static final Duration MEASURE_AFTER = Duration.ofMillis(100);
 
     /**
-     * How long a new leader waits for nodes and speakers to be read, and for its watch to show what the old one wrote last. After a release that takes milliseconds. After a term that ran out
-     * the Lease itself has made everybody wait: a write under its licence had ended before, with a second or more to spare for the watch.
+     * How long a new leader waits for the Node and speaker caches, and for its watch to show the previous leader's last
+     * write. After a released Lease, this takes milliseconds. After an expired Lease, that write ended at least a
+     * second earlier.
      */
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
@@ -82,7 +84,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             Duration.ofSeconds(2),
             Duration.ofSeconds(10));
 
-    /** What the pools say. */
+    /** The configuration in effect. */
     private record InForce(Config config, Map<String, Map<String, String>> namespaces) {}
 
     private final String lbClass;
@@ -112,15 +114,15 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private boolean measuring;
 
     /**
-     * Wires the parts of this package; nothing runs before JOSDK starts it, and nothing is decided before a term begins.
+     * Wires the parts. Nothing runs before JOSDK starts, and nothing is decided before a term begins.
      *
-     * @param lbClass the value of {@code --lb-class}; empty = Services without a class
+     * @param lbClass the value of {@code --lb-class}; empty for Services without a class
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
-     * @param homeCorrectionDelay how long a new leader waits before it corrects home nodes
+     * @param homeCorrectionDelay how long a new leader waits before it moves home nodes
      * @param annotationCopies the value of {@code --annotation-copies}
-     * @param speakers by which the homes of addresses are chosen
-     * @param oldConfiguration is named while there is no pool
-     * @param listener is told of terms
+     * @param speakers the inputs for choosing home nodes
+     * @param oldConfiguration detects a legacy ConfigMap while there is no pool
+     * @param listener is notified of leadership terms
      */
     public ServiceReconciler(
             String lbClass,
@@ -173,7 +175,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     @Override
     public UpdateControl<Service> reconcile(Service service, Context<Service> context) {
         clientMetrics.updated();
-        // The Service that JOSDK hands over may be older than what we know; the loop asks for the newest itself.
+        // JOSDK's object can be older than the response to our last write, so the loop reads the latest state.
         ServiceKey key = ServiceViews.key(service);
         if (lacksPools() && service.getSpec().type().equals("LoadBalancer")) {
             missingPools.whenKnown(() -> changed(key));
@@ -254,7 +256,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** A term begins as soon as the watch shows what the leader before has written. Any thread; returns at once. */
+    /** Starts the term once the watch shows the previous leader's last write. Any thread; returns at once. */
     @Override
     public void begun(Term term, Optional<String> lastWrite) {
         long latest = System.nanoTime() + CATCH_UP.toNanos();
@@ -274,7 +276,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         }
         AssignmentReporter report = new AssignmentReporter(events::record);
         rejectedWrites = report.rejectedWrites();
-        // A fresh one: what an earlier term knew is as old as its end.
+        // Each term gets a new loop, because the state of an earlier term is outdated.
         AssignmentLoop begun = new AssignmentLoop(
                 lbClass,
                 gracePeriod,
@@ -321,7 +323,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         }));
     }
 
-    /** Which addresses nodes have now, each with the name of one. Any thread; returns at once. */
+    /** Sets the node name for each node IP. Any thread; returns at once. */
     public void nodes(Map<IpAddress, String> addresses) {
         thread.execute(() -> {
             nodes = Optional.of(addresses);
@@ -337,7 +339,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** Is to be told when all Services are listed anew. */
+    /** Returns the listener that must be notified when all Services are relisted. */
     public Listings.Listener listings() {
         return gap;
     }
@@ -357,15 +359,18 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         return watched.isRead() ? watched.get(key) : Optional.empty();
     }
 
-    /** From now on this one alone is told of every Service that came, changed or went; on the client's thread, must not block. */
+    /**
+     * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
+     * block.
+     */
     public void follow(Consumer<ServiceKey> follower) {
         watched.follow(follower);
     }
 
     /**
-     * Lets the writes under way end and be told of, starts no others, and returns when that is done, or after {@code limit}.
+     * Stops new writes, and waits up to {@code limit} until those in flight have finished and been reported.
      *
-     * @return false when a write is still under way
+     * @return false if a write is still in flight
      */
     public boolean finish(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();

@@ -5,29 +5,29 @@ import dev.metallbj.controller.lease.Term;
 import java.util.SortedMap;
 
 /**
- * What else is done only by the controller that leads. A standby tells it nothing. All calls come on the reconciler's thread and must not block;
- * those of one term come in the order begun, counted (any number of times), ended.
+ * Work that only the leader does. All calls run on the reconciler thread and must not block. In each term the order is
+ * {@code begun}, any number of {@code counted}, and {@code ended}.
  */
 public interface TermListener {
 
     /**
-     * This controller leads. Whatever an earlier term left is void.
+     * Called when this controller becomes the leader. State from earlier terms must be discarded.
      *
-     * @param term is asked before each request that writes
+     * @param term must be checked before each write
      */
     void begun(Term term);
 
     /**
-     * The allocator may have changed: told a tenth of a second after a change, once for many of them.
+     * Called 100 ms after the allocator may have changed, once for all changes in that time.
      *
-     * @param pools the counters of every pool in force, by name
+     * @param pools the counters of every pool, by name
      */
     void counted(SortedMap<String, PoolCounters> pools);
 
     /** This controller does not lead any more; nothing is sent from now on. */
     void ended();
 
-    /** Tells both, this one first. */
+    /** Returns a listener that notifies this one and then {@code second}. */
     default TermListener and(TermListener second) {
         TermListener first = this;
         return new TermListener() {

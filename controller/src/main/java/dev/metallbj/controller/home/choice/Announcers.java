@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who can announce, as far as Kubernetes says it. Immutable.
+ * The nodes that can announce, according to the Kubernetes API. Immutable.
  *
- * @param nodes all there are, by their names
- * @param speaking names of the nodes with a ready speaker
- * @param advertisements in force
+ * @param nodes all nodes, by name
+ * @param speaking the names of the nodes with a ready speaker
+ * @param advertisements the advertisements in effect
  */
 public record Announcers(Map<String, NodeFacts> nodes, Set<String> speaking, List<L2Advertisement> advertisements) {
     public Announcers {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The nodes that come into question as the home of an address, for one state of pools, nodes and speakers. What is worked out for one Service holds for
- * all with the same advertisements, so that 10,000 Services cost what one costs.
+ * The nodes that are eligible as home nodes, for one state of pools, nodes and speakers. Results are cached by
+ * advertisements, so 10,000 Services cost as much as one.
  */
 public final class Candidates {
     private static final int NONE = 0;
@@ -44,7 +44,10 @@ public final class Candidates {
         return known.computeIfAbsent(advertisements, this::best);
     }
 
-    /** Those that are not excluded by their label before the others, and among equals those that the advertisements prefer most. */
+    /**
+     * Returns the best nodes: those without the exclusion label first, and then those that the advertisements prefer
+     * most.
+     */
     private List<String> best(List<L2Advertisement> advertisements) {
         List<String> best = new ArrayList<>();
         int highest = 0;

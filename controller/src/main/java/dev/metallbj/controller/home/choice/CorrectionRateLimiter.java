@@ -6,26 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Requests for a home that come again each time they have been answered. A program that puts its own text back, as GitOps does with what stands in Git,
- * would make the controller write without end; what it has written works without an answer too.
+ * Limits how often the controller corrects the same annotation value. A GitOps tool that restores its own value would
+ * otherwise cause endless writes, and that value also works uncorrected.
  *
- * <p>Time is an argument: monotonic nanoseconds.
+ * <p>Times are monotonic nanoseconds.
  */
 public final class CorrectionRateLimiter {
-    /** Answers to one text of one Service within {@link #WINDOW}. */
+    /** The number of corrections of one value on one Service within {@link #WINDOW}. */
     static final int ANSWERS = 3;
 
-    /** The period in which answers are counted. */
+    /** The period in which corrections are counted. */
     public static final Duration WINDOW = Duration.ofSeconds(60);
 
-    /** About 100 bytes each. One command may ask for all Services, and only the last of them are remembered then. */
+    /** An entry takes about 100 bytes. One command can edit all Services, and only the latest are remembered then. */
     static final int REMEMBERED = 1_000;
 
     private record Answered(String text, long since, int times) {}
 
     private final LinkedHashMap<ServiceKey, Answered> answered = new LinkedHashMap<>();
 
-    /** Whether to answer once more; counts as answered if so. */
+    /** Returns whether one more correction is allowed, and counts it if so. */
     public boolean tryAcquire(ServiceKey service, String text, long now) {
         Answered before = answered.get(service);
         if (before == null || !before.text.equals(text) || now - before.since > WINDOW.toNanos()) {

@@ -7,13 +7,14 @@ public final class HomeRule {
     private HomeRule() {}
 
     /**
-     * What is known about one Service that has addresses.
+     * What is known about a Service that has IPs.
      *
-     * @param isNew whether it has just been given them, and kept none that it had
-     * @param written the node that its annotation names, whoever has written that
-     * @param request what a user asks for by the annotation
-     * @param known the node that its addresses are at home on by the last decision, which may be about another Service that shares them, or not be written yet
-     * @param announcer the node that announces it, where that is not its home; by the word of the speaker there
+     * @param isNew whether it has just been assigned IPs and kept none of its previous ones
+     * @param written the node that is stored on the Service
+     * @param request what a user requests with the annotation
+     * @param known the home node of its IPs by the last decision, which may be unwritten or concern a Service that
+     *     shares them
+     * @param announcer the node that announces the Service, if that is confirmed and is not its home node
      */
     public record Facts(
             boolean isNew,
@@ -22,7 +23,7 @@ public final class HomeRule {
             Optional<String> known,
             Optional<String> announcer) {
 
-        /** Whether the annotation says this already, and nobody asks for more. */
+        /** Returns whether this node is already stored and no request is open. */
         public boolean isWritten(String node) {
             return !isNew
                     && request == Request.NOTHING
@@ -30,7 +31,7 @@ public final class HomeRule {
         }
     }
 
-    /** What a user may want. */
+    /** The requests that a user can make. */
     public enum Request {
         NOTHING,
         /** The node that is written. */
@@ -39,7 +40,7 @@ public final class HomeRule {
         ANY_NODE
     }
 
-    /** What is to be the home. */
+    /** The decision about the home node. */
     public sealed interface Verdict {
         /** Whatever is written. */
         record AsItIs() implements Verdict {}
@@ -47,11 +48,14 @@ public final class HomeRule {
         /** This node. */
         record Node(String name) implements Verdict {}
 
-        /** The candidate that is home to the fewest addresses; among equals this one. */
+        /** The candidate that is home to the fewest IPs; {@code present} wins ties. */
         record Fewest(Optional<String> present) implements Verdict {}
     }
 
-    /** What comes first: the user, those who share the address, who announces it, and the last decision. */
+    /**
+     * Decides in this order of precedence: the user's request, the Services that share the IP, the announcing node, and
+     * the last decision.
+     */
     public static Verdict of(Facts facts) {
         if (facts.request == Request.THIS_NODE && facts.written.isPresent()) {
             return new Verdict.Node(facts.written.get());

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where each address is at home, and how many are on each node. An address of several Services is one. */
+/** Tracks the home node of each IP and the number of IPs on each node. A shared IP counts once. */
 public final class HomeTable {
 
-    /** A node that is home to something: one text for all its addresses. */
+    /** A home node. All its IPs share one name string. */
     private static final class Host {
         private final String name;
         private int addresses;
@@ -30,7 +30,7 @@ public final class HomeTable {
     private final Map<IpAddress, Host> homes = new HashMap<>();
     private final Map<String, Host> hosts = new HashMap<>();
 
-    /** The node that the first of these addresses is at home on that is at home anywhere. */
+    /** Returns the home node of the first of these IPs that has one. */
     public Optional<String> of(Collection<IpAddress> addresses) {
         for (IpAddress address : addresses) {
             Host home = homes.get(address);
@@ -41,7 +41,7 @@ public final class HomeTable {
         return Optional.empty();
     }
 
-    /** From now on all of these addresses are at home on this node. */
+    /** Makes this node the home node of all these IPs. */
     public void put(Collection<IpAddress> addresses, String node) {
         for (IpAddress address : addresses) {
             remove(address);
@@ -51,7 +51,7 @@ public final class HomeTable {
         }
     }
 
-    /** Nobody has this address any more. */
+    /** Forgets an IP that is no longer assigned. */
     public void remove(IpAddress address) {
         Host before = homes.remove(address);
         if (before != null && --before.addresses == 0) {
@@ -59,20 +59,20 @@ public final class HomeTable {
         }
     }
 
-    /** How many addresses are at home there. */
+    /** Returns the number of IPs whose home node this is. */
     public int count(String node) {
         Host host = hosts.get(node);
         return host == null ? 0 : host.addresses;
     }
 
     /**
-     * The node that is home to the fewest other addresses. Among equals {@code present}, if it is one of them; else the hash of the election (behaviour 5.5), so
-     * that no node is everybody's first, and speakers that do not go by homes mostly come to the same.
+     * Returns the node that is home to the fewest other IPs. Ties go to {@code present}, and then to the election hash
+     * (behaviour 5.5). The hash favors no node, and mostly agrees with speakers that do not use home nodes.
      *
-     * @param candidates names of nodes, each once
-     * @param addresses that need a home together, one at least; where they are at home now does not count
-     * @param present where they are announced now
-     * @return empty without candidates
+     * @param candidates node names, without duplicates
+     * @param addresses one or more IPs that need a common home node; their current one is not counted
+     * @param present the node that announces them now
+     * @return empty if there are no candidates
      */
     public Optional<String> fewest(List<String> candidates, List<IpAddress> addresses, Optional<String> present) {
         List<String> own = homes(addresses);

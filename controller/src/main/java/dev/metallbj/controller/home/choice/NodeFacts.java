@@ -3,11 +3,11 @@ package dev.metallbj.controller.home.choice;
 import java.util.Map;
 
 /**
- * A node, as far as it matters whether it is to be a home.
+ * The properties of a node that determine whether it can be a home node.
  *
- * @param name of the Node object
- * @param labels of the Node object
- * @param isExcluded whether a label keeps it from announcing, unless the speakers do not look at that label
+ * @param name the Node's name
+ * @param labels the Node's labels
+ * @param isExcluded whether it has the exclusion label, which speakers can be configured to ignore
  * @param isUsable whether it is Ready and not cordoned
  */
 public record NodeFacts(String name, Map<String, String> labels, boolean isExcluded, boolean isUsable) {

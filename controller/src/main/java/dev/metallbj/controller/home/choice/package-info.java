@@ -1,8 +1,8 @@
 /**
- * Which node the addresses of a Service are at home on (behaviour 3.6).
+ * Chooses the home node of a Service's IPs (behaviour 3.6).
  *
- * <p>Owns: how many addresses are at home where, who of the nodes comes into question, and whose word counts. Pure; on the reconciler's thread. Must not
- * know: how nodes, speakers and advertisements are watched, and how a home is written.
+ * <p>Owns the number of IPs per node, the eligible nodes and the order of precedence. Pure; runs on the reconciler
+ * thread. It has no knowledge of watches or of how a home node is stored.
  */
 @NullMarked
 package dev.metallbj.controller.home.choice;

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What to write, in one request to the {@code status} subresource with the resource version of the Service that was planned.
+ * The IPs, pool annotation and Assigned condition to write, in one request to the {@code status} subresource.
  *
- * @param ingress the complete new {@code status.loadBalancer.ingress[].ip}; empty = remove all
- * @param pool the new value of {@value ServiceAnnotations#ALLOCATED_FROM}; empty = remove the annotation
- * @param condition what the condition is to say; empty = remove it
+ * @param ingress the complete new {@code status.loadBalancer.ingress[].ip}; empty to remove all
+ * @param pool the new value of {@value ServiceAnnotations#ALLOCATED_FROM}; empty to remove the annotation
+ * @param condition the new condition; empty to remove it
  */
 public record DesiredStatus(List<String> ingress, Optional<String> pool, Optional<AssignedCondition> condition) {
     /** Whether it changes the condition only. */
@@ -23,8 +23,8 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
     }
 
     /**
-     * Whether it can wait: it only words anew what the status says already, or says of one Service what is as true of all others. After a change of
-     * pools there may be thousands of these.
+     * Returns whether the write can be deferred, because it only rewords the condition or reports that there are no
+     * pools. A pool change can cause thousands of these.
      */
     public boolean canWait(ServiceView service) {
         if (condition.isEmpty() || !leavesAddresses(service)) {

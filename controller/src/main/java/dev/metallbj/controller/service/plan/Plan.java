@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What to do about one Service. The allocator has already been changed; everything else is for the edge to carry out.
+ * The decision for one Service. The allocator has already been changed, and the caller carries out the rest.
  *
- * @param service whose plan it is
- * @param write empty = the Service is as it should be; nothing is written
- * @param events to raise once the write has succeeded. They describe this pass. Without a write the condition in the status has told all of it
- *     before; a Service without a condition is for the edge to remember, so that each transition is told once
- * @param waiting why the Service has less than it asks for; empty = it has all, or is none of ours
- * @param before what the allocator had for the Service before this plan
- * @param after what it has now
+ * @param service the Service's namespace and name
+ * @param write empty if nothing needs to be written
+ * @param events the Events to emit once the write has succeeded. Without a write, they were emitted when the condition
+ *     was written; for a Service without a condition, the caller must avoid repeating them
+ * @param waiting why the Service lacks something that it requests; empty if it does not
+ * @param before the Service's assignment before this plan
+ * @param after its assignment now
  */
 public record Plan(
         ServiceKey service,
@@ -24,7 +24,7 @@ public record Plan(
         Optional<Waiting> waiting,
         Optional<Assignment> before,
         Optional<Assignment> after) {
-    /** Whether others may profit: addresses or ports were given up, or what is shared changed. */
+    /** Returns whether pending Services may benefit, because IPs or ports were released or the sharing changed. */
     public boolean released() {
         return before.isPresent() && !before.equals(after);
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a {@link PlanningPass} ends in: the status to be written, if it says anything else than the present one, and what is said about it. For one pass, on
- * its thread.
+ * Builds the result of one {@link PlanningPass}: the status to write, if it differs from the current one, and the
+ * Events.
  */
 final class PlanBuilder {
     private final Allocator allocator;
@@ -134,7 +134,7 @@ final class PlanBuilder {
         return true;
     }
 
-    /** Somebody asked for it, or there was no other. */
+    /** Warns about a node IP, which is assigned only on request or as a last resort. */
     private void warnOfNodes(Assignment given) {
         for (IpAddress address : given.addresses()) {
             if (!service.ingress().contains(address.toString())) {

@@ -10,7 +10,7 @@ import dev.metallbj.controller.service.request.ServiceAnnotations;
 import java.util.List;
 import java.util.Optional;
 
-/** What conditions and events say about a plan. Short and plain; texts of users are cut when they are long. */
+/** Formats the messages of conditions and Events. Long user-supplied strings are truncated. */
 public final class PlanMessages {
     private PlanMessages() {}
 
@@ -59,12 +59,12 @@ public final class PlanMessages {
                 + " pool, or request another IP";
     }
 
-    /** @param lost what the Service had so far; may be none */
+    /** @param lost the Service's previous IPs; may be empty */
     static String inPlaceOf(List<IpAddress> lost) {
         return lost.isEmpty() ? "" : ": replaces " + ParsedAddresses.quoted(lost);
     }
 
-    /** @param lost what the Service had so far; may be none */
+    /** @param lost the Service's previous IPs; may be empty */
     static String withLost(String problem, List<IpAddress> lost) {
         return lost.isEmpty()
                 ? problem

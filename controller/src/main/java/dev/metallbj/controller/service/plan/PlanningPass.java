@@ -32,7 +32,7 @@ import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/** One look at one Service: what it may keep, what it gets, and what is to be written and said about it. */
+/** Plans one Service once: which IPs it keeps and gets, what to write, and which Events to emit. */
 final class PlanningPass {
     private final Allocator allocator;
     private final ServiceView service;
@@ -50,10 +50,10 @@ final class PlanningPass {
     record Moment(ReassignmentGracePeriod patience, long now) {}
 
     /**
-     * Decides nothing yet.
+     * Prepares the pass.
      *
-     * @param oldConfigMap a configuration that is not read any more, to be named where there is no pool
-     * @param moment empty = what is wrong now counts as wrong for good
+     * @param oldConfigMap the legacy ConfigMap to mention if there is no pool
+     * @param moment empty to plan without grace periods
      */
     PlanningPass(Allocator allocator, ServiceView service, Optional<String> oldConfigMap, Optional<Moment> moment) {
         this.allocator = allocator;
@@ -65,7 +65,7 @@ final class PlanningPass {
         this.outcome = new PlanBuilder(allocator, service);
     }
 
-    /** @param present what the Service has, as texts; normally its status */
+    /** @param present the Service's current IPs, normally from its status */
     Plan run(List<String> present) {
         if (!service.isLoadBalancer()) {
             return outcome.cleaned();
@@ -157,7 +157,7 @@ final class PlanningPass {
                         PendingReason.INVALID, outcome.told(PlanMessages.keptInvalid(kept.get(), problem))));
     }
 
-    /** The first of these addresses that the Service may have by itself. */
+    /** Assigns the first of these IPs that the Service may have on its own. */
     private Optional<Assignment> rest(List<IpAddress> current, Families families) {
         return families == Families.DUAL_BUT_SINGLE_STACK
                 ? Optional.empty()
@@ -169,7 +169,7 @@ final class PlanningPass {
                 allocator, applicant, service.annotations().addressPool(), addresses);
     }
 
-    /** What it has, and then what it had, newest first, but for what is a node's now. */
+    /** Returns the current and then the previous IPs, newest first, without previous IPs that now belong to nodes. */
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
         for (IpAddress address : AddressHistory.of(service, allocator)) {
@@ -197,7 +197,7 @@ final class PlanningPass {
                 moment.get().patience().untilPoolIsBack(pool, moment.get().now()));
     }
 
-    /** Whether those who share its address may only have been changed a moment before it, or it before them. */
+    /** Starts a grace period if the Services that share the IP may just be edited one after another. */
     private Optional<Waiting> untilOthersFollow(Refusal refusal, List<IpAddress> current) {
         if (moment.isEmpty()
                 || !(refusal instanceof Refusal.AddressInUse)
@@ -269,7 +269,7 @@ final class PlanningPass {
         };
     }
 
-    /** What it asks for cannot be had; what it has already of that stays. */
+    /** Handles a request that cannot be satisfied. The Service keeps those requested IPs that it already has. */
     private Plan refusedRequest(
             Waiting waiting, String problem, List<IpAddress> requested, Families families, List<IpAddress> current) {
         List<IpAddress> had = new ArrayList<>(current);
@@ -284,7 +284,7 @@ final class PlanningPass {
         return outcome.settled(kept.get(), Optional.of(waiting), AssignedCondition.partly(waiting.reason(), told));
     }
 
-    /** Something that it had, if possible; otherwise anything. */
+    /** Assigns previous IPs if possible, and otherwise free ones. */
     private Plan choose(Families families, List<IpAddress> current) {
         if (families != Families.DUAL_BUT_SINGLE_STACK) {
             Optional<Assignment> again = known(history(current)).take(families, current);
@@ -351,7 +351,7 @@ final class PlanningPass {
         if (kept.isEmpty()) {
             return outcome.refused(Waiting.after(refusal, List.of(), Families.DUAL, shares()), refusal.message());
         }
-        // It waits for what those want who have one, and for what those want who have none: it is like nobody else.
+        // It can use either a second IP or a new pair, so it cannot share a queue with other pending Services.
         Waiting forBoth = waiting instanceof Waiting.ForPools place
                 ? new Waiting.ForPools(place.pools(), Families.DUAL, true, true)
                 : new Waiting.ForConfiguration(PendingReason.SECOND_FAMILY_MISSING);
@@ -417,7 +417,7 @@ final class PlanningPass {
                         outcome.told(policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
     }
 
-    /** Requested addresses are written in the order of their texts, whatever the order of the request. */
+    /** Sorts requested IPs as strings, regardless of their order in the request. */
     private static List<IpAddress> inWrittenOrder(List<IpAddress> addresses) {
         List<IpAddress> sorted = new ArrayList<>(addresses);
         sorted.sort(Comparator.comparing(IpAddress::toString));

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives a Service what it is known to have had, each address by itself (behaviour 4.2): a wish, for which the allocator's rules hold as for any
- * other. Changes the allocator, also where it finds nothing in the end.
+ * Gives a Service its previous IPs back, each independently and subject to the allocator's usual rules (behaviour 4.2).
+ * It can change the allocator even if it finds no complete result.
  */
 final class PreviousAddressAssigner {
     private final Allocator allocator;
@@ -21,10 +21,10 @@ final class PreviousAddressAssigner {
     private final List<IpAddress> known;
 
     /**
-     * Tries nothing yet.
+     * Prepares the attempt.
      *
-     * @param pool that the Service asks for; empty = any
-     * @param known in the order in which they are tried
+     * @param pool the pool that the Service requests; empty for any
+     * @param known the previous IPs, in the order in which they are tried
      */
     PreviousAddressAssigner(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> known) {
         this.allocator = allocator;
@@ -34,9 +34,10 @@ final class PreviousAddressAssigner {
     }
 
     /**
-     * As many as these families ask for, the first of them known.
+     * Assigns the IPs for these families, of which at least the first is a previous one.
      *
-     * @param current what the Service has now: whoever would like two keeps one of these rather than be given two others
+     * @param current the Service's current IPs. A Service that only prefers two keeps one of these instead of getting
+     *     two others
      */
     Optional<Assignment> take(Families families, List<IpAddress> current) {
         if (!families.wantsBoth()) {
@@ -57,7 +58,7 @@ final class PreviousAddressAssigner {
         return families.preferDual() ? takeOne(families) : Optional.empty();
     }
 
-    /** As much of it as the Service may have again and nothing new, so that nobody else is given it. */
+    /** Reserves as many previous IPs as the Service may have, and no new ones, so that no other Service gets them. */
     void reserve(Families families) {
         takeOne(families).filter(_ -> families.wantsBoth()).ifPresent(this::knownSecond);
     }

@@ -8,15 +8,16 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * How long Services keep addresses that they could not be given now. A pool that is replaced, and two Services that share an address and are edited one
- * after the other, are wrong for a moment only; whoever moved at once would stay away for good. Pure: time is an argument, monotonic nanoseconds. On the
- * reconciler's thread.
+ * Tracks how long Services keep IPs that they could not be assigned now. Replacing a pool, or editing Services that
+ * share an IP one after another, is invalid only briefly, but an IP change would be permanent.
+ *
+ * <p>Pure; used on the reconciler thread. Times are monotonic nanoseconds.
  */
 final class ReassignmentGracePeriod {
     /** Longer than an installation takes to put its pools back, and short enough to be waited for. */
     static final Duration LIMIT = Duration.ofSeconds(30);
 
-    // Since when. An entry stays after its time, or a write that fails would begin it anew.
+    // The start times. An expired entry stays, because a failed write would otherwise restart the period.
     private final Map<String, Long> missingPools = new HashMap<>();
     private final Map<ServiceKey, Long> apart = new HashMap<>();
     private final Duration limit;
@@ -25,12 +26,12 @@ final class ReassignmentGracePeriod {
         this.limit = limit;
     }
 
-    /** Until when the Services of a pool that does not exist keep what they have; empty = no longer. */
+    /** Returns until when the Services of a missing pool keep their IPs; empty if the period is over. */
     OptionalLong untilPoolIsBack(String pool, long now) {
         return until(missingPools.computeIfAbsent(pool, _ -> now), now);
     }
 
-    /** Until when a Service stays on a shared address although it does not go with the others there any more; empty = no longer. */
+    /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
     OptionalLong untilOthersFollow(ServiceKey service, long now) {
         return until(apart.computeIfAbsent(service, _ -> now), now);
     }

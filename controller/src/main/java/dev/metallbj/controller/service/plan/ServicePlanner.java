@@ -20,17 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides about one Service at a time (behaviour 2 to 4). Pure but for the allocator, which it changes at once; on the reconciler's
- * thread.
+ * Plans one Service at a time (behaviour 2 to 4). Pure, except that it changes the allocator at once; used on the
+ * reconciler thread.
  *
- * <p>Whenever pools have been set, {@link #adopt} must see every Service before the next {@link #plan}.
+ * <p>After every pool change, {@link #adopt} must see all Services before the next {@link #plan}.
  */
 public final class ServicePlanner {
-    /** The order in which Services that wait at the same time are served: the oldest first, then by namespace and name. */
+    /** The order in which pending Services are served: the oldest first, then by namespace and name. */
     public static final Comparator<ServiceView> OLDEST_FIRST =
             Comparator.comparing(ServiceView::created).thenComparing(ServiceView::key);
 
-    /** The order in which to plan all Services: those with an address, which others must not take, before those that wait. */
+    /** The order in which all Services are planned: those with an IP first, so that pending Services cannot take it. */
     public static final Comparator<ServiceView> ASSIGNED_FIRST = Comparator.comparing(
                     (ServiceView service) -> service.ingress().isEmpty())
             .thenComparing(OLDEST_FIRST);
@@ -40,8 +40,8 @@ public final class ServicePlanner {
 
     private final Allocator allocator;
     private final String lbClass;
-    // What the status said when a write was planned. As long as it says so, the write has not been seen, and the
-    // allocator knows better.
+    // The IPs in the status when a write was planned. While the status still lists them, the cache does not show the
+    // write yet, and the allocator is authoritative.
     private final Map<ServiceKey, List<String>> unseenWrites = new HashMap<>();
     private final ReassignmentGracePeriod patience;
     private Optional<String> oldConfigMap = Optional.empty();
@@ -59,9 +59,10 @@ public final class ServicePlanner {
     }
 
     /**
-     * Whether the Service is for us by its class; all others are left untouched, and must not be given to {@link #plan}.
+     * Returns whether the Service's class is ours. Other Services must not be passed to {@link #plan}.
      *
-     * <p>The API server removes the class when a Service stops being of type LoadBalancer; it is then known by our annotation or condition.
+     * <p>The API server removes the class when a Service changes to another type. Our annotation or conditions then
+     * identify it.
      */
     public boolean isOurs(ServiceView service) {
         return service.loadBalancerClass().equals(lbClass)
@@ -72,10 +73,10 @@ public final class ServicePlanner {
     }
 
     /**
-     * Enters what the statuses say, so that nobody is given an address that another Service has had all along. Where two claim one address
-     * and do not share it, the older one has it, and the other loses it when it is planned.
+     * Enters the IPs from the statuses into the allocator, so that none is assigned twice. If two Services claim an IP
+     * that they cannot share, the older one keeps it, and the other loses it when it is planned.
      *
-     * <p>After them come those who have none, with what they had before: they go before all who never had one (behaviour 4.8).
+     * <p>Pending Services then reserve their previous IPs, ahead of Services that never had one (behaviour 4.8).
      */
     public void adopt(Collection<ServiceView> services) {
         patience.poolsChanged(allocator::hasPool);
@@ -88,7 +89,7 @@ public final class ServicePlanner {
         oldestFirst.sort(OLDEST_FIRST);
         oldestFirst.forEach(service -> adopt(service, service.ingress()));
         for (ServiceView service : oldestFirst) {
-            // Whoever has one that is in no pool now may be given time for it, and needs no other meanwhile.
+            // A Service whose IP is in no pool may get a grace period, and needs no other IP during it.
             if (service.ingress().isEmpty()) {
                 reserve(service, AddressHistory.of(service, allocator));
             }
@@ -108,15 +109,16 @@ public final class ServicePlanner {
     }
 
     /**
-     * What to do about the Service as it is now, where nothing that is missing will come back. Planning again after the plan was carried out gives a plan
-     * without a write.
+     * Plans the Service without grace periods. Planning again after the plan was carried out gives a plan without a
+     * write.
      */
     public Plan plan(ServiceView service) {
         return plan(service, Optional.empty());
     }
 
     /**
-     * The same, but what may only be gone for a moment is waited for: such a plan has no write, and {@link Waiting.ForReturn} says how long.
+     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForReturn} gives its
+     * end.
      *
      * @param now monotonic nanoseconds
      */
@@ -144,10 +146,9 @@ public final class ServicePlanner {
     }
 
     /**
-     * What Services are told from now on while there is no pool.
+     * Sets the legacy ConfigMap that messages mention while there is no pool.
      *
-     * @param configMap a configuration that is not read any more, if there is one
-     * @return whether that is news
+     * @return whether it changed
      */
     public boolean explainMissingPools(Optional<String> configMap) {
         boolean news = !configMap.equals(oldConfigMap);
@@ -155,7 +156,7 @@ public final class ServicePlanner {
         return news;
     }
 
-    /** The Service was deleted, or is none of ours any more: frees what it had. The plan has no write and no events. */
+    /** Releases the IPs of a Service that was deleted or is no longer ours. The plan has no write and no Events. */
     public Plan forget(ServiceKey service) {
         unseenWrites.remove(service);
         patience.settled(service);
@@ -193,7 +194,7 @@ public final class ServicePlanner {
                 .reserve(families);
     }
 
-    // Without this a write that the cache does not show yet would be planned anew, possibly with another address.
+    // Without this, a write that the cache does not show yet would be planned again, possibly with another IP.
     private List<String> present(ServiceView service) {
         Optional<Assignment> assignment = allocator.assignment(service.key());
         if (assignment.isEmpty() || !service.ingress().equals(unseenWrites.get(service.key()))) {

@@ -9,18 +9,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What must change before planning a Service again can end differently, besides the Service itself. */
+/** What must change, other than the Service itself, before planning it again can give another result. */
 public sealed interface Waiting {
-    /** Why it has less than it asks for. */
+    /** Returns why the Service lacks something that it requests. */
     PendingReason reason();
 
     /**
-     * For an address in one of these pools.
+     * Waits for an IP in one of these pools.
      *
-     * @param pools that were tried and full
-     * @param families what it needs from one of them
-     * @param shares whether it has a sharing key, so that a port or a change of key may be enough for it
-     * @param hasOne whether it has an address and only lacks the other family
+     * @param pools the pools that were tried and are full
+     * @param families the families that it needs from one of them
+     * @param shares whether it has a sharing key, so that a free port or a changed key may be enough
+     * @param hasOne whether it has an IP and lacks only the other family
      */
     record ForPools(Set<String> pools, Families families, boolean shares, boolean hasOne) implements Waiting {
         @Override
@@ -38,10 +38,10 @@ public sealed interface Waiting {
     }
 
     /**
-     * For a moment, in which it keeps what it has: the pool is gone, or those who share the address have changed.
+     * Waits for the end of a grace period, because its pool is gone or the Services that share its IP have changed.
      *
-     * @param shared the addresses that are shared; empty = the pool is gone
-     * @param until monotonic nanoseconds; then it is to be planned again
+     * @param shared the shared IPs; empty if the pool is gone
+     * @param until when to plan it again, in monotonic nanoseconds
      */
     record ForReturn(List<IpAddress> shared, long until) implements Waiting {
         @Override
@@ -62,9 +62,9 @@ public sealed interface Waiting {
     }
 
     /**
-     * What a Service waits for that was refused.
+     * Returns what a Service waits for after this allocation failure.
      *
-     * @param requested the addresses it asked for by name; empty if none
+     * @param requested the IPs that it requests; may be empty
      */
     static Waiting after(Refusal refusal, List<IpAddress> requested, Families families, boolean shares) {
         return switch (refusal) {

@@ -25,18 +25,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Services that have less than they ask for, by what they wait for. Pure; on the reconciler's thread.
+ * Indexes pending Services by what they wait for. Pure; used on the reconciler thread.
  *
- * <p>A change wakes only those that it may help, the oldest first. Services without a sharing key that need the same families of a pool
- * are alike to it: when an address comes free, the oldest of them is enough, and when it leaves the queue without taking the address, the
- * next one is woken. So a thousand deletions with ten thousand waiting cost a thousand plans and not ten million. Services that wait for the same
- * pools stand in one line, so that ten thousand for a thousand full pools are eleven thousand entries and not ten million.
+ * <p>A change wakes only the Services that it may help, oldest first. Services without a sharing key that need the same
+ * families are interchangeable: a free IP wakes only the oldest, and the next one if that leaves the queue without
+ * taking the IP. So 1,000 deletions with 10,000 pending Services cost 1,000 plans. Services that wait for the same
+ * pools share one queue, so 10,000 Services and 1,000 full pools need 11,000 entries instead of ten million.
  */
 public final class WaitingServices {
     private static final Comparator<Waiter> OLDEST_FIRST =
             Comparator.comparing(Waiter::created).thenComparing(Waiter::service);
 
-    /** Who is still on an address goes before those who would like to have it. */
+    /** A Service that still has the IP comes before those that want it. */
     private static final Comparator<Waiter> WOKEN = Comparator.comparing(
                     (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForReturn))
             .thenComparing(OLDEST_FIRST);
@@ -59,9 +59,9 @@ public final class WaitingServices {
     private final Map<IpAddress, NavigableSet<Waiter>> byAddress = new HashMap<>();
 
     /**
-     * Notes the outcome of a plan: the Service waits, or no longer does.
+     * Records whether the Service is pending after this plan.
      *
-     * @return the Services that wait and may now fare better because of what this plan released, oldest first
+     * @return the pending Services that may benefit from what the plan released, oldest first
      */
     public List<ServiceKey> after(ServiceView service, Plan plan) {
         Waiter before = remove(service.key());
@@ -74,7 +74,7 @@ public final class WaitingServices {
         return woken(remove(plan.service()), plan);
     }
 
-    /** Whether the Service has less than it asks for. */
+    /** Returns what the Service waits for; empty if it is not pending. */
     public Optional<Waiting> waiting(ServiceKey service) {
         return Optional.ofNullable(waiters.get(service)).map(Waiter::waiting);
     }
@@ -91,7 +91,7 @@ public final class WaitingServices {
         return keys(all);
     }
 
-    /** Those that have waited long enough for what they had: to be planned now; oldest first. */
+    /** Returns the Services whose grace period has ended, oldest first. */
     public List<ServiceKey> overdue(long now) {
         NavigableSet<Waiter> overdue = new TreeSet<>(OLDEST_FIRST);
         for (Waiter waiter : waiters.values()) {
@@ -142,7 +142,7 @@ public final class WaitingServices {
         }
     }
 
-    /** Somebody else has come to an address that they have not left yet. */
+    /** Wakes the Services in a grace period whose IP has been assigned to another Service. */
     private void wakeThoseOn(Assignment taken, Set<Waiter> woken) {
         for (IpAddress address : taken.addresses()) {
             for (Waiter waiter : byAddress.getOrDefault(address, Collections.emptyNavigableSet())) {

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The series {@code metallb_allocator_*} (behaviour 9). They are gauges although their names end in {@code _total}: dashboards know them so. On
- * the reconciler's thread; a scrape may see the pools one after the other.
+ * Exposes the {@code metallb_allocator_*} metrics (behaviour 9). They are gauges although their names end in
+ * {@code _total}, because existing dashboards use those names. Used on the reconciler thread; a scrape can see a
+ * partial update.
  */
 public final class AllocatorMetrics {
 

@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says what happened to Services: Events for their owners, log lines for the operator (behaviour 4.10 and 10). Each transition is told once, when it
- * is written: what the condition in the status says has been told, by whichever controller wrote it. On the reconciler's thread.
+ * Emits Events and log lines about Services (behaviour 4.10 and 10). Each transition is reported once, when it is
+ * written, so a condition in the status has already been reported by the controller that wrote it. Used on the
+ * reconciler thread.
  */
 public final class AssignmentReporter {
 
@@ -120,7 +121,10 @@ public final class AssignmentReporter {
                                 + " them with: " + cause));
     }
 
-    /** Somebody else undoes what we write about this Service. The log has room for one line a minute: it may be all Services. */
+    /**
+     * Reports that another controller reverts our writes. Logs at most one line per minute, because all Services may be
+     * affected.
+     */
     public void contested(StatusChange change) {
         String other = change.before().isEmpty()
                 ? "none"
@@ -171,16 +175,19 @@ public final class AssignmentReporter {
         remember(key, fresh);
     }
 
-    /** As {@link #unchanged}, for a state that was found at the start: it is no news, and 10,000 Services would be 10,000 Events. */
+    /**
+     * Like {@link #unchanged}, but for the first pass, which emits nothing: 10,000 Services would cause 10,000 Events.
+     */
     public void found(Service service, List<ServiceEvent> events) {
         remember(ServiceViews.key(service), ServiceViews.condition(service).isPresent() ? List.of() : events);
     }
 
     /**
-     * Names the annotations that have no effect, each once.
+     * Emits one Event for each annotation that has no effect.
      *
      * @param notices the Events about the home node and address history annotations
-     * @param found whether this is the first pass after a start, when a Service that somebody has served before is no news
+     * @param found whether this is the first pass after a start, which skips Services that a controller has already
+     *     handled
      */
     public void annotations(Service service, ServiceView view, List<ServiceEvent> notices, boolean found) {
         List<ServiceEvent> now = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows which Services have less than they ask for: as a metric at once, and in the log now and then. On the reconciler's thread. */
+/** Reports pending Services, in a metric at once and in the log periodically. Used on the reconciler thread. */
 public final class PendingServiceReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingServiceReporter.class);
@@ -19,7 +19,7 @@ public final class PendingServiceReporter {
     /** Services in one line. */
     private static final int NAMED = 10;
 
-    /** Characters of the words about one of them. */
+    /** The maximum length of the message about one Service. */
     private static final int WORDS = 200;
 
     private final GaugeFamily pending;
@@ -44,9 +44,9 @@ public final class PendingServiceReporter {
     }
 
     /**
-     * One line, if any Service waits: how many, why, and which wait longest (behaviour 10).
+     * Logs the number of pending Services, their reasons and the oldest ones, if there are any (behaviour 10).
      *
-     * @param words what the condition of a Service says
+     * @param words returns the message of a Service's condition
      */
     public void log(WaitingServices waiting, Function<ServiceKey, String> words) {
         List<ServiceKey> all = waiting.all();
@@ -61,7 +61,7 @@ public final class PendingServiceReporter {
                 .log("Services are pending");
     }
 
-    /** Those that wait longest, each with the reason and its words, cut when they are long. */
+    /** Returns the Services that have been pending longest, each with its reason and truncated message. */
     public static List<String> longest(WaitingServices waiting, Function<ServiceKey, String> words) {
         List<ServiceKey> all = waiting.all();
         List<String> longest = new ArrayList<>();

@@ -4,29 +4,29 @@ import dev.metallbj.controller.allocator.CutText;
 import java.util.Optional;
 
 /**
- * What the condition {@code metallb.io/Assigned} of a Service says: whether it has an address, and why it has not all that it asks for. When and for
- * which generation it says so is for the edge to add.
+ * The {@code metallb.io/Assigned} condition: whether a Service has an IP, and why it lacks something that it requests.
+ * The writer adds the time and the generation.
  *
- * @param assigned {@code status}: True or False
+ * @param assigned the condition's {@code status}
  * @param reason {@code Assigned}, or one of {@link PendingReason#condition()}
- * @param message for a person; empty where it was read from a status that says {@code Assigned}, as those words are never compared
+ * @param message empty if it was read from a status with the reason {@code Assigned}, whose message is never compared
  */
 public record AssignedCondition(boolean assigned, String reason, String message) {
     private static final String ASSIGNED = "Assigned";
 
-    /** Characters. Events have no room for more, and both say the same. */
+    /** The maximum length. Events carry the same message and have no room for more. */
     private static final int MAX_MESSAGE = 1000;
 
     public AssignedCondition {
         message = CutText.bounded(message, MAX_MESSAGE);
     }
 
-    /** It has all that it asks for. */
+    /** Returns the condition of a Service that has everything that it requests. */
     public static AssignedCondition complete(String message) {
         return new AssignedCondition(true, ASSIGNED, message);
     }
 
-    /** It has an address, but not all that it asks for, or it asks for something that cannot be. */
+    /** Returns the condition of a Service that has an IP, but whose request is unsatisfied or invalid. */
     public static AssignedCondition partly(PendingReason reason, String message) {
         return new AssignedCondition(true, reason.condition(), message);
     }
@@ -36,22 +36,22 @@ public record AssignedCondition(boolean assigned, String reason, String message)
         return new AssignedCondition(false, reason.condition(), message);
     }
 
-    /** Whether it says that all is well; then the words do not matter. */
+    /** Returns whether the Service is fully assigned, in which case the message does not matter. */
     boolean isComplete() {
         return assigned && reason.equals(ASSIGNED);
     }
 
-    /** Whether the status says so already, in these words. */
+    /** Returns whether the Service's status already has this condition. */
     public boolean isSaidIn(ServiceView service) {
         return isSaidBy(service.condition());
     }
 
-    /** Whether this condition says so already, in these words; success needs no particular ones. */
+    /** Returns whether the stored condition equals this one. The message of a success is ignored. */
     public boolean isSaidBy(Optional<AssignedCondition> there) {
         return there.isPresent() && (isComplete() ? there.get().isComplete() : equals(there.get()));
     }
 
-    /** Whether both say the same thing, though perhaps in other words. */
+    /** Returns whether both have the same status and reason, regardless of the message. */
     public boolean agreesWith(AssignedCondition other) {
         return assigned == other.assigned && reason.equals(other.reason);
     }

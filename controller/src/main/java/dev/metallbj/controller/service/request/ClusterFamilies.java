@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Which address families a Service wants: those of its cluster IPs (behaviour 4.1). */
 public sealed interface ClusterFamilies {
-    /** The cluster IPs say so. */
+    /** The cluster IPs determine the families. */
     record Known(Families families) implements ClusterFamilies {
         /** Whether a Service may keep these addresses, as far as their families go. */
         public boolean allow(List<IpAddress> addresses) {
@@ -16,7 +16,7 @@ public sealed interface ClusterFamilies {
         }
     }
 
-    /** The cluster IPs do not tell, for example {@code None}. */
+    /** The cluster IPs do not determine the families, for example because they are {@code None}. */
     record Unknown(String problem) implements ClusterFamilies {}
 
     /**

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Texts that ought to be one address, or two of different families: cluster IPs, requested addresses, the ingress of a status.
+ * The result of parsing one IP, or two of different families: cluster IPs, requested IPs or a status.
  *
- * <p>The words of a problem are those of MetalLB, which people search for.
+ * <p>Error messages use MetalLB's wording, which users search for.
  */
 public sealed interface ParsedAddresses {
-    /** One address or two of different families, in the order of the texts. */
+    /** One IP, or two of different families, in input order. */
     record Good(List<IpAddress> addresses) implements ParsedAddresses {}
 
-    /** What is wrong with the texts. */
+    /** The input is invalid. */
     record Bad(String problem) implements ParsedAddresses {}
 
     /**
-     * Reads them.
+     * Parses the IPs.
      *
-     * @param texts at least one
+     * @param texts at least one string
      */
     static ParsedAddresses of(List<String> texts) {
         List<IpAddress> addresses = new ArrayList<>(texts.size());

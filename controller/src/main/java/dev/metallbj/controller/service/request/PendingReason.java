@@ -1,18 +1,18 @@
 package dev.metallbj.controller.service.request;
 
-/** Why a Service has less than it asks for: the bounded set that condition, metric and log have in common. */
+/** Why a Service lacks something that it requests. The condition, the metric and the log share this fixed set. */
 public enum PendingReason {
     /** Every pool that is open to it is full, or has no addresses of its family. */
     EXHAUSTED("Exhausted"),
     /** It has an address, and none of the other family that it prefers to have too. */
     SECOND_FAMILY_MISSING("SecondFamilyMissing"),
-    /** Others have the address that it asks for, or one of its ports there. */
+    /** Another Service has the requested IP, or one of the ports on it. */
     ADDRESS_IN_USE("AddressInUse"),
-    /** It asks for a pool that does not exist. */
+    /** The requested pool does not exist. */
     UNKNOWN_POOL("UnknownPool"),
-    /** It asks for an address that no pool may give to it, or no pool is open to it. */
+    /** No pool may give it the requested IP, or it may use no pool. */
     NOT_ALLOWED("NotAllowed"),
-    /** What it asks for cannot be, whatever the pools. */
+    /** The request is invalid, regardless of the pools. */
     INVALID("Invalid"),
     /** There is no pool at all. */
     NO_POOLS("NoPools");

@@ -7,16 +7,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The ports of Services as the allocator sees them. It keeps them for each Service with an address, and thousands of Services listen on the same ones:
- * those of late are kept, and given again. Any thread.
+ * Converts and deduplicates port lists. The allocator keeps one for each Service with an IP, and thousands of Services
+ * use the same ports, so recent lists are cached. Any thread.
  */
 final class PortLists {
 
     /** A power of two; two lists that want the same place take turns. */
     private static final int PLACES = 64;
 
-    // Races are harmless: the lists are immutable, and whoever reads another thread's entry late only keeps a second
-    // copy.
+    // Races are harmless: the lists are immutable, and a stale read only creates a second copy.
     private static final List<ServicePort>[] KEPT = places();
 
     private PortLists() {}

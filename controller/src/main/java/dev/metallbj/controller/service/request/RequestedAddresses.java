@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Which addresses a Service asks for by {@code loadBalancerIPs} or {@code spec.loadBalancerIP} (behaviour 3.1). */
+/** The IPs that a Service requests with {@code loadBalancerIPs} or {@code spec.loadBalancerIP} (behaviour 3.1). */
 public sealed interface RequestedAddresses {
     /** It leaves the choice to us. */
     record None() implements RequestedAddresses {}
@@ -16,7 +16,7 @@ public sealed interface RequestedAddresses {
     /** Exactly these, as many as it has families; in the order of the request. */
     record These(List<IpAddress> addresses) implements RequestedAddresses {}
 
-    /** It asks for something that cannot be. */
+    /** The request is invalid. */
     record Invalid(String problem) implements RequestedAddresses {}
 
     static RequestedAddresses of(ServiceView service) {
@@ -57,7 +57,7 @@ public sealed interface RequestedAddresses {
         };
     }
 
-    /** What is wrong with a text that is no address, and what would be right. */
+    /** Describes why a string is not an IP, and what is expected. */
     private static String problem(String text) {
         if (text.isEmpty()) {
             return "an address is missing; specify one address, or two separated by a comma";

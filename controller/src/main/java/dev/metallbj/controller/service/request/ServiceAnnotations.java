@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The annotations of a Service that mean something to us (behaviour 3). Where both prefixes are present the new one counts, even when
- * its value is empty.
+ * The MetalLB annotations of a Service (behaviour 3). If both prefixes are present, the new one applies, even with an
+ * empty value. An empty string means that an annotation is not set.
  *
- * @param loadBalancerIps the requested addresses, as written; empty text = not set
- * @param addressPool {@code address-pool}, without blanks around it; empty text = not set
- * @param allowSharedIp {@code allow-shared-ip}, as written: as in MetalLB a blank makes another key of it; empty text = not set
- * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, what we wrote last
- * @param formerlyFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a soft request on a Service without an address
- * @param deprecated the known keys with the old prefix, in the order of their names
- * @param overruled those of them that have another value than the same key with the new prefix, and so no effect
- * @param unknown the keys with one of the prefixes that mean nothing, in the order of their names
+ * @param loadBalancerIps the requested IPs, as written
+ * @param addressPool {@code address-pool}, without surrounding whitespace
+ * @param allowSharedIp {@code allow-shared-ip}, as written; whitespace is significant, as in MetalLB
+ * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, which the controller wrote
+ * @param formerlyFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a pool preference for a Service without an IP
+ * @param deprecated the known keys with the old prefix, sorted
+ * @param overruled the deprecated keys that have no effect because the new key has another value
+ * @param unknown the unrecognized keys with either prefix, sorted
  */
 public record ServiceAnnotations(
         String loadBalancerIps,
@@ -48,7 +48,7 @@ public record ServiceAnnotations(
     /** In the order of their names. */
     private static final List<String> READ = List.of(POOL, SHARING, ADDRESSES);
 
-    /** What users may write with the new prefix, in the order of the names. */
+    /** The keys that users may set with the new prefix, sorted. */
     static final List<String> FOR_USERS =
             List.of(POOL, SHARING, HomeNode.ANNOTATION.substring(PREFIX.length()), ADDRESSES);
 
@@ -101,7 +101,7 @@ public record ServiceAnnotations(
         return name.equals(SHARING) ? value : name(value);
     }
 
-    /** Nothing but blanks stays: it asks for something, though nobody knows for what. */
+    /** Trims the value. A value of only whitespace is kept, so that it counts as an invalid request. */
     private static String name(String value) {
         String trimmed = Blanks.trim(value);
         return trimmed.isEmpty() ? value : trimmed;

@@ -11,26 +11,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Service as the planner sees it: everything a decision depends on, and nothing else. Texts are as the API server has them.
+ * The fields of a Service that planning depends on. Strings are as the API server stores them, and empty if unset.
  *
- * @param key namespace and name
+ * @param key the namespace and name
  * @param uid {@code metadata.uid}
  * @param revision {@code metadata.resourceVersion}; 0 if that is not a number
- * @param created {@code metadata.creationTimestamp}; the older of two Services goes first
- * @param labels of the Service
- * @param annotations those of ours
- * @param type {@code spec.type}; empty = ClusterIP
- * @param loadBalancerClass {@code spec.loadBalancerClass}; empty = none
- * @param loadBalancerIp {@code spec.loadBalancerIP}; empty = none
- * @param clusterIps {@code spec.clusterIPs}, or {@code spec.clusterIP} alone where that is missing; may contain {@code None}
+ * @param created {@code metadata.creationTimestamp}; older Services are served first
+ * @param labels the Service's labels
+ * @param annotations the MetalLB annotations
+ * @param type {@code spec.type}; empty means ClusterIP
+ * @param loadBalancerClass {@code spec.loadBalancerClass}
+ * @param loadBalancerIp {@code spec.loadBalancerIP}
+ * @param clusterIps {@code spec.clusterIPs}, or else {@code spec.clusterIP}; may contain {@code None}
  * @param ipFamilies {@code spec.ipFamilies}
- * @param ipFamilyPolicy {@code SingleStack}, {@code PreferDualStack}, {@code RequireDualStack}; empty = not set
- * @param externalTrafficPolicy {@code Cluster} or {@code Local}; empty = not set, which means {@code Cluster}
- * @param selector {@code spec.selector} as {@code a=b,c=d}, sorted by key; empty = no selector
+ * @param ipFamilyPolicy {@code SingleStack}, {@code PreferDualStack} or {@code RequireDualStack}
+ * @param externalTrafficPolicy {@code Cluster} or {@code Local}; empty means {@code Cluster}
+ * @param selector {@code spec.selector} as {@code a=b,c=d}, sorted by key
  * @param ports {@code spec.ports}
- * @param ingress the texts in {@code status.loadBalancer.ingress[].ip}; an entry without ip (a hostname) is left out
- * @param foreignIngress whether the ingress has more than these addresses: a hostname, or another {@code ipMode}; nobody but us writes there
- * @param condition what our condition in the status says; empty = it is not there
+ * @param ingress {@code status.loadBalancer.ingress[].ip}, without entries that have only a hostname
+ * @param foreignIngress whether the ingress has something that this controller does not write: a hostname or another
+ *     {@code ipMode}
+ * @param condition the Assigned condition, if present
  * @param state the stored home node and address history
  */
 public record ServiceView(
@@ -65,7 +66,7 @@ public record ServiceView(
         return type.equals("LoadBalancer");
     }
 
-    /** What the allocator needs to know of it. */
+    /** Returns the properties that the allocator needs. */
     public Applicant applicant() {
         return new Applicant(key, labels, ports, sharing());
     }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Turns the Service of the cache into what the planner looks at. Pure, any thread. */
+/** Converts a cached Service into a {@link ServiceView}. Pure; any thread. */
 public final class ServiceViews {
 
-    /** What the API server fills in where we write none: packets reach the node with the address. */
+    /** The API server's default: packets reach the node with the Service's IP as their destination. */
     private static final String OUR_IP_MODE = "VIP";
 
     private ServiceViews() {}
@@ -60,7 +60,10 @@ public final class ServiceViews {
         return addresses;
     }
 
-    /** All of {@code status.loadBalancer.ingress} as text: the address where an entry is as we would write it, and everything in it where not. */
+    /**
+     * Returns each ingress entry as a string: the IP if the entry is as this controller writes it, and all its fields
+     * otherwise.
+     */
     public static List<String> entries(Service service) {
         List<String> entries = new ArrayList<>(2);
         for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
@@ -71,7 +74,7 @@ public final class ServiceViews {
         return entries;
     }
 
-    /** What our condition says; empty = it is not there. */
+    /** Returns the Assigned condition, if present. */
     public static Optional<AssignedCondition> condition(Service service) {
         return service.getStatus()
                 .assigned()
@@ -79,7 +82,7 @@ public final class ServiceViews {
                         condition.status().equals("True"), condition.reason(), condition.message()));
     }
 
-    /** {@code a=b,c=d}, sorted by key: two selectors are compared by this text (behaviour 3.3). */
+    /** Formats a selector as {@code a=b,c=d}, sorted by key, for comparison (behaviour 3.3). */
     static String selector(Map<String, String> selector) {
         StringBuilder text = new StringBuilder();
         for (Map.Entry<String, String> entry : new TreeMap<>(selector).entrySet()) {

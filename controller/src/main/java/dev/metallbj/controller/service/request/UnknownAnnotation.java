@@ -2,14 +2,14 @@ package dev.metallbj.controller.service.request;
 
 import java.util.Locale;
 
-/** What is said about an annotation with one of our prefixes that means nothing to us: most are one of ours, misspelt. */
+/** Builds the warning for an unrecognized annotation with a MetalLB prefix, which is usually a misspelling. */
 public final class UnknownAnnotation {
     /** Share of the characters that two names must have in common, in one order, to be taken for one. */
     private static final double ALIKE = 0.5;
 
     private UnknownAnnotation() {}
 
-    /** @param key with the prefix */
+    /** Describes this unknown annotation key, which includes its prefix. */
     public static ServiceEvent event(String key) {
         return ServiceEvent.warning("UnknownAnnotation", message(key));
     }
@@ -34,7 +34,7 @@ public final class UnknownAnnotation {
                         : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
     }
 
-    /** Capitals and what stands between words are what people mix up most. */
+    /** Drops case and separators, which are the most common mistakes. */
     private static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }

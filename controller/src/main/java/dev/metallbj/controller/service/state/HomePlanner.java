@@ -27,16 +27,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides in one term which node the addresses of each Service are at home on (behaviour 3.6), from its annotation, from what others who share an address
- * have, and from what speakers say. On the reconciler's thread.
+ * Decides the home node of each Service's IPs (behaviour 3.6), from its stored state, the Services that share an IP,
+ * and the confirmed announcer. One instance per leadership term, used on the reconciler thread.
  */
 public final class HomePlanner {
 
     /**
-     * What the cluster says.
+     * The inputs from the cluster.
      *
-     * @param announcers who can announce; empty = nobody can tell
-     * @param revision of the store, the highest that is known
+     * @param announcers the nodes that can announce; empty if unknown
+     * @param revision the highest known resourceVersion
      */
     public record ClusterInputs(Supplier<Optional<Announcers>> announcers, LongSupplier revision) {}
 
@@ -63,7 +63,10 @@ public final class HomePlanner {
         lost.forEach(one -> free(one, List.of()));
     }
 
-    /** Takes in what is written, so that the first choice knows all of it. Where Services share an address and disagree, the newest home counts. */
+    /**
+     * Reads all stored home nodes before the first choice. If Services share an IP and disagree, the newest revision
+     * wins.
+     */
     public void adopt(Collection<ServiceView> services) {
         record Written(HomeNode home, List<IpAddress> addresses) {}
         List<Written> all = new ArrayList<>();
@@ -79,9 +82,9 @@ public final class HomePlanner {
     }
 
     /**
-     * To be called when speakers have had the time to say what they announce: from now on a user who asks for another home is given one at once.
+     * Call this once the speakers have had time to report. Later requests for rebalancing are handled at once.
      *
-     * @return those who have asked so far
+     * @return the Services with an open request
      */
     public List<ServiceKey> rebalanceRequests(Collection<ServiceView> services) {
         speakerReportsRead = true;
@@ -103,12 +106,12 @@ public final class HomePlanner {
         announcer.ifPresent(node -> announcedBy.put(service, node));
     }
 
-    /** The Service is gone, or none of ours. */
+    /** Forgets a Service that was deleted or is no longer managed by this controller. */
     public void forget(ServiceKey service) {
         announcedBy.remove(service);
     }
 
-    /** To be told of every plan: what nobody has any more is at home nowhere. */
+    /** Must be called for every plan, so that released IPs lose their home node. */
     public void follow(Plan plan) {
         plan.before()
                 .ifPresent(before ->
@@ -182,7 +185,10 @@ public final class HomePlanner {
         };
     }
 
-    /** Whether another home is asked for, and nobody knows yet where the address is now: then it would move for nothing. */
+    /**
+     * Returns whether rebalancing must wait because the IP's current node is unknown, which could cause a needless
+     * move.
+     */
     private boolean isToWait(Facts facts) {
         return facts.request() == Request.ANY_NODE
                 && !facts.isNew()
@@ -196,7 +202,7 @@ public final class HomePlanner {
                         service.key(), service.state().homeAnnotation().orElse(""), now);
     }
 
-    /** Who shares an address follows it. */
+    /** Returns the Services that share an IP and must follow it to the new home node. */
     private List<ServiceKey> followers(ServiceKey service, List<IpAddress> addresses, Facts facts, HomeNode home) {
         if (facts.known().isEmpty() || facts.known().get().equals(home.name())) {
             return List.of();

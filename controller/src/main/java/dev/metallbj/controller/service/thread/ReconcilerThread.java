@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns the allocator, the waiting Services and everything else that decides. JOSDK runs its reconciliations on it, and what
- * does not belong to a single Service (a new configuration, the end of a write, a timer) is queued beside them, in order of arrival.
+ * The single thread that owns the allocator and all other assignment state. JOSDK runs its reconciliations on it. Other
+ * work, such as configuration changes, write results and timers, is queued in order of arrival.
  */
 public final class ReconcilerThread implements Executor, AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         return executor;
     }
 
-    /** Runs the task after all that wait already; called by any thread. Nothing happens once the thread has been closed. */
+    /** Queues the task. Any thread; does nothing once the thread is closed. */
     @Override
     public void execute(Runnable task) {
         try {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The newest state of each Service: the cache of the watch, and above it what the answers to our own requests have told us before the watch did.
- * Without the second, a Service that was just written would look unwritten for some milliseconds and be decided on again. On the reconciler's
- * thread; the cache below may be changed by others meanwhile.
+ * Provides the latest state of each Service: the watch cache, overlaid with responses that arrived before their watch
+ * events. Without them, a Service that was just written would briefly appear unwritten and be planned again. Used on
+ * the reconciler thread, while other threads update the watch cache.
  */
 public final class LatestServiceCache {
 
@@ -60,12 +60,12 @@ public final class LatestServiceCache {
         return latest;
     }
 
-    /** Takes in the answer to a request of ours. */
+    /** Records the response to one of our requests. */
     public void learned(Service answer) {
         ahead.put(ServiceViews.key(answer), answer);
     }
 
-    /** Everything is listed anew, which is later than all answers; and after a restored backup earlier, and counts all the same. */
+    /** Discards the responses before a relist. The list is authoritative, even if it is older after an etcd restore. */
     public void forgetAnswers() {
         ahead.clear();
     }
@@ -75,7 +75,7 @@ public final class LatestServiceCache {
         ahead.remove(key);
     }
 
-    /** Of two objects of one name: a later state of the same uid. Where that cannot be told, the watch is right in the end. */
+    /** Returns whether the response is a later state of the same object. If that is unknown, the watch wins. */
     private static boolean isNewer(Service answered, Service watched) {
         return answered.isSameAs(watched)
                 && ResourceVersions.isNewer(answered.resourceVersion(), watched.resourceVersion());

@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Finds out what to tell Services while there is no pool at all: they may have one in a configuration that is not read any more. It is asked for before a
- * Service is told, so that it is told once, and once more a little later, for whoever applies both together; never while nothing changes. On the
- * reconciler's thread.
+ * Schedules checks for a legacy ConfigMap while there is no pool. A check runs before a Service's message is written,
+ * so that it is written once, and again a little later in case both were applied together. No check runs while nothing
+ * changes. Used on the reconciler thread.
  */
 public final class LegacyConfigLookup {
 
-    /** From one look to the next, however many Services change: twice as long each time, until there is news. */
+    /** The shortest interval between checks. It doubles each time until the result changes. */
     private static final Duration SHORTEST = Duration.ofSeconds(2);
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -23,17 +23,17 @@ public final class LegacyConfigLookup {
     private final Supplier<Optional<String>> found;
     private final Consumer<Runnable> looking;
     private final ReconcilerThread thread;
-    // Those that wait for the answer of a look under way.
+    // The decisions that wait for the running check.
     private final List<Runnable> decisions = new ArrayList<>();
     private Duration pause = SHORTEST;
     private Optional<Long> lastLook = Optional.empty();
     private boolean waits;
 
     /**
-     * Looks at nothing yet.
+     * Makes no check yet.
      *
-     * @param found the configuration that is not read any more, if there was one at the last look
-     * @param looking looks, and runs what it is given when it has an answer
+     * @param found returns the legacy ConfigMap, if the last check found one
+     * @param looking starts a check, and runs its argument when the result is known
      */
     public LegacyConfigLookup(Supplier<Optional<String>> found, Consumer<Runnable> looking, ReconcilerThread thread) {
         this.found = found;
@@ -41,12 +41,12 @@ public final class LegacyConfigLookup {
         this.thread = thread;
     }
 
-    /** What is to be named. */
+    /** Returns the legacy ConfigMap to mention in messages. */
     public Optional<String> oldConfigMap() {
         return found.get();
     }
 
-    /** Runs this when it is known what to say: at once, if the last look was a moment ago. */
+    /** Runs the decision once the result is known, which is at once if the last check was recent. */
     public void whenKnown(Runnable decision) {
         if (decisions.isEmpty() && left() > 0) {
             decision.run();
@@ -64,7 +64,7 @@ public final class LegacyConfigLookup {
         inOrder.forEach(Runnable::run);
     }
 
-    /** Looks once more, when the pause is over. */
+    /** Checks once more after the current interval. */
     public void lookLater(Runnable then) {
         if (!waits) {
             waits = true;

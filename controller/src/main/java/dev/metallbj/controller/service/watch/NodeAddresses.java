@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The only watch of Nodes, and which addresses they have, by {@code status.addresses}. Apart from all other watches: who may not list nodes gives out
- * addresses all the same, only without this.
+ * The controller's only watch of Nodes, which also collects their {@code status.addresses}. It is separate from the
+ * other watches, so that IP assignment works without permission to list Nodes.
  */
 public final class NodeAddresses implements AutoCloseable {
     private static final Selection<Node> NODES = Selection.everywhere(Node.class);
@@ -31,10 +31,10 @@ public final class NodeAddresses implements AutoCloseable {
     private volatile Map<IpAddress, String> all = Map.of();
 
     /**
-     * Watches nothing yet.
+     * Creates the watch without starting it. Both callbacks run on the client's thread and must not block.
      *
-     * @param nodes is told of every change of a Node, before the other
-     * @param listener is told of all addresses, each with a node that has it, whenever they are others; both on the client's thread, must not block
+     * @param nodes receives every change of a Node, before {@code listener} does
+     * @param listener receives all node IPs with their node names whenever they change
      */
     public NodeAddresses(
             KubernetesClient client, Consumer<Change<Node>> nodes, Consumer<Map<IpAddress, String>> listener) {
@@ -100,7 +100,7 @@ public final class NodeAddresses implements AutoCloseable {
         return addresses;
     }
 
-    /** A thousand nodes have a thousand lists of labels: the texts in them are mostly the same, and this map takes a third of the usual one. */
+    /** Most label strings are equal across nodes, and this map takes a third of the memory of the usual one. */
     private static void trim(Node node) {
         Map<String, String> labels = node.getMetadata().getLabels();
         node.getMetadata().setLabels(labels == null ? Map.of() : Map.copyOf(labels));

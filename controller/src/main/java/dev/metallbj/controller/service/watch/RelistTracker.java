@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether something that the watch has missed is still to be told. After a gap all Services are listed anew, in the order of their names: one that
- * took over an address comes before the news that the one that had it is gone, and who decides between the two refuses what is free.
+ * Tracks whether a relist is in progress. A relist delivers Services in name order, so the new holder of an IP can
+ * arrive before the deletion of the previous one. A decision in between would reject an IP that is free.
  */
 public final class RelistTracker implements Listings.Listener {
 
@@ -21,10 +21,10 @@ public final class RelistTracker implements Listings.Listener {
     private int freed;
 
     /**
-     * Without a gap.
+     * Starts without a relist in progress.
      *
-     * @param begins is called on the reconciler's thread before what comes of the gap
-     * @param ends is called there after all of that
+     * @param begins called on the reconciler thread before the relist's events
+     * @param ends called there after them
      */
     public RelistTracker(ReconcilerThread thread, Runnable begins, Runnable ends) {
         this.thread = thread;

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JOSDK's cache of Services, and the news that one is gone. JOSDK tells a reconciler of deletions only where a finalizer holds the object back, and a
- * Service must not be held back by its load balancer's address; its mode without finalizers can lose the creation that follows a deletion
- * at once (5.2.3 drops the resource's state together with an event that came meanwhile).
+ * Exposes JOSDK's Service cache and reports deletions. JOSDK reports a deletion only if a finalizer delays it, and an
+ * IP must not delay the deletion of a Service. JOSDK's mode without finalizers can lose a creation that directly
+ * follows a deletion, because 5.2.3 drops the resource's state together with its pending event.
  */
 public final class ServiceEventSource extends AbstractEventSource<Service, Service>
         implements ResourceEventAware<Service>, LatestServiceCache.Cache {
@@ -68,9 +68,9 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     /**
-     * Whether the watch has come as far as this resource version, so that the cache has everything up to it. Any thread.
+     * Returns whether the watch has reached this resourceVersion. Any thread.
      *
-     * @return true also for a version that is no number and so cannot be compared
+     * @return also true for a version that is not a number and cannot be compared
      */
     public boolean hasSeen(String resourceVersion) {
         return newest.get() >= number(resourceVersion);
@@ -81,7 +81,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         return newest.get();
     }
 
-    /** Everything was listed anew: what the watch had seen before may be of a store that was replaced by an older one, and means nothing. */
+    /** Resets the highest resourceVersion after a relist, because etcd may have been restored to an older state. */
     public void startAgain() {
         long highest = 0;
         for (Service service : all()) {
@@ -90,7 +90,10 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         newest.set(highest);
     }
 
-    /** From now on this one alone is told of every Service that came, changed or went; on the client's thread, must not block. */
+    /**
+     * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
+     * block.
+     */
     public void follow(Consumer<ServiceKey> other) {
         follower = other;
     }
@@ -120,8 +123,8 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     /**
-     * A watch that had a gap shows a Service that was deleted and made anew as one that changed. And a Service that somebody's finalizer holds back
-     * keeps its address and has its status kept right until it is gone, but JOSDK reconciles only what it does not find being deleted.
+     * Handles two cases that JOSDK does not. After a relist, a recreated Service appears as an update. A Service that a
+     * finalizer keeps from being deleted still needs its status maintained, but JOSDK does not reconcile it.
      */
     @Override
     public void onResourceUpdated(Service after, Service before) {
@@ -134,7 +137,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         }
     }
 
-    /** None: this source tells of primary resources. */
+    /** Returns nothing, because this source reports primary resources. */
     @Override
     public Set<Service> getSecondaryResources(Service primary) {
         return Set.of();

@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes with one request: addresses, annotation and condition together, refused by the API server when the Service has changed since. When it has, one
- * more request reads it, so that the next attempt does not have to wait for the watch. Nothing is sent without the licence of its term.
+ * Writes IPs, annotations and conditions in one request, which fails if the Service has changed. After such a conflict
+ * it reads the Service, so that the next attempt need not wait for the watch. Nothing is sent without the term's write
+ * permit.
  */
 public final class ApiStatusWriter implements StatusWriter {
 
@@ -158,7 +159,7 @@ public final class ApiStatusWriter implements StatusWriter {
                 change.generation()));
     }
 
-    /** Forbidden is about this request, too: an admission policy may refuse a single Service. */
+    /** A 403 can concern this request alone, because an admission policy can reject a single Service. */
     private static Outcome classify(KubernetesClientException failed) {
         String cause = Causes.line(failed);
         if (Failure.of(failed) == Failure.SERVER) {

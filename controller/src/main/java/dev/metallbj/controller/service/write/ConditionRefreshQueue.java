@@ -13,15 +13,15 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The Services whose condition is still right but could be put in newer words, and how many of them may be written now: a new pool is one more name in
- * the message of each Service that waits, and that must not become thousands of writes. {@value #AT_ONCE} at once, then one in each
- * {@link #REFILL}; the oldest first. Pure; on the reconciler's thread.
+ * Rate-limits writes that only reword a condition. A new pool changes the message of every pending Service, which must
+ * not cause thousands of writes. Allows {@value #AT_ONCE} at once and then one per {@link #REFILL}, oldest first. Pure;
+ * used on the reconciler thread.
  */
 public final class ConditionRefreshQueue {
     /** Writes after a quiet time. */
     static final int AT_ONCE = 100;
 
-    /** After this one more is allowed. */
+    /** The interval after which one more write is allowed. */
     public static final Duration REFILL = Duration.ofSeconds(1);
 
     private record Stale(Instant created, ServiceKey service) {}
@@ -31,7 +31,7 @@ public final class ConditionRefreshQueue {
     private final Map<ServiceKey, Stale> byService = new HashMap<>();
     private int allowance = AT_ONCE;
 
-    /** The Service is to be written when there is room. */
+    /** Queues the Service until the rate limit allows its write. */
     public void add(ServiceView service) {
         Stale stale = new Stale(service.created(), service.key());
         remove(service.key());
@@ -39,7 +39,7 @@ public final class ConditionRefreshQueue {
         oldestFirst.add(stale);
     }
 
-    /** The Service is gone, or looked at anew. */
+    /** Removes a Service that was deleted or reconciled again. */
     public void remove(ServiceKey service) {
         Stale stale = byService.remove(service);
         if (stale != null) {
@@ -64,7 +64,7 @@ public final class ConditionRefreshQueue {
         allowance = Math.min(AT_ONCE, allowance + 1);
     }
 
-    /** Whether nothing waits and everything is allowed again: then nobody need count the time. */
+    /** Returns whether the queue is empty and the allowance is full, so that no timer is needed. */
     public boolean isIdle() {
         return allowance == AT_ONCE && oldestFirst.isEmpty();
     }

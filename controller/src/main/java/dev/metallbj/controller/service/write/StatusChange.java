@@ -15,19 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A decision on its way to the API server.
+ * A planned write to one Service.
  *
- * @param service whose status it is
- * @param uid of the Service that was planned: one made anew under the same name is another one
- * @param resourceVersion of the state that was planned
- * @param generation of the state that was planned; 0 = it has none
- * @param before the addresses that the status had then
- * @param poolBefore what the annotation said then
- * @param conditionBefore what the condition said then
+ * @param service the Service's namespace and name
+ * @param uid the planned Service's UID, which distinguishes it from a recreated one
+ * @param resourceVersion the version that was planned
+ * @param generation the generation that was planned; 0 if there is none
+ * @param before the IPs in the status at that time
+ * @param poolBefore the pool annotation at that time
+ * @param conditionBefore the Assigned condition at that time
  * @param stateBefore the stored home node and address history at that time
  * @param state what they should be afterwards
- * @param write what it is to have
- * @param events to raise when it is written
+ * @param write the desired status
+ * @param events the Events to emit once it is written
  */
 public record StatusChange(
         ServiceKey service,
@@ -42,7 +42,7 @@ public record StatusChange(
         DesiredStatus write,
         List<ServiceEvent> events) {
 
-    /** The change that a plan for this state of a Service asks for. */
+    /** Creates the change for a plan of this Service. */
     public static StatusChange of(Service service, DesiredStatus write, List<ServiceEvent> events) {
         return of(ServiceViews.key(service), service, write, events);
     }
@@ -101,7 +101,7 @@ public record StatusChange(
                 wantedEvents);
     }
 
-    /** Whether the Service looks as this change wanted it, compared by meaning: the API server adds {@code ipMode} on its own. */
+    /** Returns whether the Service already has this change. Ignores {@code ipMode}, which the API server adds. */
     public boolean isDoneIn(Service latest) {
         return latest.uid().equals(uid)
                 && ServiceViews.entries(latest).equals(write.ingress())

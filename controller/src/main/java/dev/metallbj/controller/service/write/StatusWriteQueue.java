@@ -19,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries changes to the API server: in the order in which they were decided, a few at a time, never two for one Service; those that change nothing but a
- * home when nothing else waits. What fails comes back to
- * be decided again, later each time; meanwhile the allocator keeps the addresses reserved. Owned by the reconciler's thread; only the requests
- * themselves run on other threads.
+ * Sends changes to the API server in order, a few at a time, and never two for one Service. Changes of only the stored
+ * state go last. A failed change is planned again with backoff, while the allocator keeps its IPs reserved. Owned by
+ * the reconciler thread; only the requests run on other threads.
  */
 public final class StatusWriteQueue {
 
@@ -41,10 +40,13 @@ public final class StatusWriteQueue {
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
-    /** Of a server that is away; short, because addresses wait for it, and only {@link #IN_FLIGHT} requests ask. */
+    /**
+     * The backoff while the API server is unreachable. It is short because IPs wait for it, and at most
+     * {@link #IN_FLIGHT} requests retry.
+     */
     private static final Backoff AWAY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
-    /** What the owner does when a write has ended. All on the reconciler's thread. */
+    /** Receives the results of writes on the reconciler thread. */
     public interface Owner {
         /** The change is done. */
         void written(StatusChange change, StatusWriter.Outcome.Written answer);
@@ -52,10 +54,10 @@ public final class StatusWriteQueue {
         /** The API server rejected the change. Called for the first rejection, and now and then while they continue. */
         void rejected(StatusChange change, String cause);
 
-        /** The Service is not what the change was decided on; this is what it is now. */
+        /** The Service changed after it was planned; {@code latest} is its current state. */
         void outdated(Service latest);
 
-        /** The Service is to be decided on again: something came up while a write was under way, or a failed one may be tried again. */
+        /** The Service must be reconciled again, because it changed during a write or a retry is due. */
         void reconcileAgain(ServiceKey service);
     }
 
@@ -69,7 +71,7 @@ public final class StatusWriteQueue {
     private final LinkedHashMap<ServiceKey, StatusChange> homes = new LinkedHashMap<>();
     private final Map<ServiceKey, StatusChange> inFlight = new HashMap<>();
     private final Set<ServiceKey> again = new HashSet<>();
-    // Gone while a request was under way: what comes of it means nothing.
+    // The Services that were deleted while a request was in flight, whose results are ignored.
     private final Set<ServiceKey> forgotten = new HashSet<>();
     // Changes that failed: perhaps done, perhaps not.
     private final Map<ServiceKey, StatusChange> failed = new HashMap<>();
@@ -94,7 +96,9 @@ public final class StatusWriteQueue {
         this.random = random;
     }
 
-    /** True when a request for this Service is under way: then {@link Owner#reconcileAgain} follows when it has ended. */
+    /**
+     * Returns whether a write of this Service is in flight. If so, {@link Owner#reconcileAgain} follows when it ends.
+     */
     public boolean postponed(ServiceKey service) {
         if (!inFlight.containsKey(service)) {
             return false;
@@ -103,7 +107,7 @@ public final class StatusWriteQueue {
         return true;
     }
 
-    /** Takes back what has not been sent, or was sent with an unknown outcome. */
+    /** Withdraws a change that has not been sent, or whose outcome is unknown. */
     public Optional<StatusChange> withdraw(ServiceKey service) {
         StatusChange waiting = queued.remove(service);
         StatusChange home = homes.remove(service);
@@ -111,7 +115,7 @@ public final class StatusWriteQueue {
         return Optional.ofNullable(waiting != null ? waiting : home != null ? home : unknown);
     }
 
-    /** Queues the change; no other one of this Service may be queued or under way. */
+    /** Queues the change. No other change of this Service may be queued or in flight. */
     public void submit(StatusChange change) {
         (change.changesOnlyState() ? homes : queued).put(change.service(), change);
         send();
@@ -130,7 +134,7 @@ public final class StatusWriteQueue {
         }
     }
 
-    /** Nothing new is sent from now on, and nothing is tried again; what is under way ends by itself. */
+    /** Stops new writes and retries. Requests in flight run to their end. */
     public void close() {
         closed = true;
         queued.clear();
@@ -148,7 +152,7 @@ public final class StatusWriteQueue {
         send(homes, HOMES_IN_FLIGHT);
     }
 
-    /** @param most requests under way, of whatever kind */
+    /** @param most the limit for requests in flight, of any kind */
     private void send(SequencedMap<ServiceKey, StatusChange> changes, int most) {
         Iterator<StatusChange> next = changes.values().iterator();
         while (!paused && !closed && inFlight.size() < most && next.hasNext()) {
@@ -240,7 +244,7 @@ public final class StatusWriteQueue {
         });
     }
 
-    /** All writes wait together: what one of them met, the others would meet too. */
+    /** Pauses all writes, because they would fail in the same way. */
     private void unreachable(StatusChange change, String cause) {
         failed.put(change.service(), change);
         again.add(change.service());

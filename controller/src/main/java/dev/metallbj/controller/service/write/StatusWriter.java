@@ -3,20 +3,21 @@ package dev.metallbj.controller.service.write;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.Optional;
 
-/** Writes one change, once, on the calling thread. Implementations never throw: what went wrong is the outcome. */
+/** Writes one change, once, on the calling thread. Implementations report failures in the outcome and never throw. */
 public interface StatusWriter {
 
     /** Tries once; returns after at most a few seconds. */
     Outcome write(StatusChange change);
 
-    /** What came of one attempt. */
+    /** The result of one attempt. */
     sealed interface Outcome {
 
         /**
          * The write succeeded.
          *
          * @param service the Service after the write
-         * @param annotationsRejected the API server's message, if it accepted the write only without the optional annotations
+         * @param annotationsRejected the API server's message, if it accepted the write only without the optional
+         *     annotations
          */
         record Written(Service service, Optional<String> annotationsRejected) implements Outcome {
             public Written(Service service) {
@@ -27,13 +28,16 @@ public interface StatusWriter {
         /** The Service has changed since it was planned: as it is now, or empty when it is gone. */
         record Outdated(Optional<Service> latest) implements Outcome {}
 
-        /** The API server answered that it does not want this write, for example 403 or 422. */
+        /** The API server rejected the write, for example with 403 or 422. */
         record Refused(String cause) implements Outcome {}
 
-        /** Not sent: this controller does not lead any more. The term ends, and with it everything that was to be written in it. */
+        /**
+         * The write was not sent because this controller is no longer the leader. The term's other writes are dropped
+         * too.
+         */
         record NotLeading() implements Outcome {}
 
-        /** No answer, or none that says anything about this write; whether it was done is unknown. */
+        /** There was no usable response, so it is unknown whether the write succeeded. */
         record Unreachable(String cause) implements Outcome {}
     }
 }

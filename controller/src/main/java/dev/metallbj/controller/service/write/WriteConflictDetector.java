@@ -8,28 +8,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Services whose addresses somebody else changes to the same others again and again after we have written them: another controller that takes the same Services for its
- * own, as a second installation with the same class. Each would undo what the other has written, as fast as the API server allows. So after
- * {@value #SIGNS} such changes within {@link #WINDOW} we leave the Service alone for {@link #PAUSE} at a time, while that goes on.
+ * Detects Services whose IPs another controller keeps changing back, such as a second installation with the same class.
+ * The two would revert each other's writes as fast as the API server allows. After {@value #SIGNS} such changes within
+ * {@link #WINDOW}, the Service is paused for {@link #PAUSE} at a time while the conflict lasts.
  *
- * <p>Time is an argument: monotonic nanoseconds. On the reconciler's thread.
+ * <p>Used on the reconciler thread. Times are monotonic nanoseconds.
  */
 public final class WriteConflictDetector {
-    /** The same address is put back as often: nobody does that by hand. */
+    /** A person would not restore the same IP this often. */
     public static final int SIGNS = 5;
 
     public static final Duration WINDOW = Duration.ofSeconds(60);
 
     public static final Duration PAUSE = Duration.ofSeconds(30);
 
-    /** About 50 bytes each; what is beyond is not watched. */
+    /** An entry takes about 50 bytes. Further Services are not tracked. */
     private static final int REMEMBERED = 10_000;
 
     /**
-     * What we wrote last of a Service.
+     * Our last write to a Service.
      *
-     * @param uid hash of its uid: one that was made anew has no address yet, which is nobody's doing
-     * @param ingress hash of the addresses. The texts of 10,000 Services would be kept for nothing, and one sign missed is harmless
+     * @param uid the hash of its UID, because a recreated Service lacks an IP without any conflict
+     * @param ingress the hash of the IPs, which saves memory; a rare collision is harmless
      */
     private record Ours(int uid, int ingress) {
 
@@ -48,7 +48,7 @@ public final class WriteConflictDetector {
 
     /** A Service whose addresses others have changed at least once. */
     private static final class Contest {
-        /** What the other wrote last. */
+        /** The IPs that the other controller wrote last. */
         private List<String> theirs = List.of();
 
         private int signs;
@@ -61,7 +61,7 @@ public final class WriteConflictDetector {
     private final Map<ServiceKey, Ours> written = new HashMap<>();
     private final Map<ServiceKey, Contest> contests = new HashMap<>();
 
-    /** We have written a status. Returns whether that is to be told now: the Service is contested, which is told once. */
+    /** Records our write. Returns true once, when the Service is first found to be in conflict. */
     public boolean written(StatusChange change, long now) {
         ServiceKey service = change.service();
         Ours before = written.get(service);
@@ -86,7 +86,7 @@ public final class WriteConflictDetector {
         return first;
     }
 
-    /** A controller insists on one address; what changes each time is somebody at work. */
+    /** A controller insists on one IP. Values that differ each time come from a person. */
     private static void count(Contest contest, List<String> theirs, long now) {
         if (contest.signs == 0 || !contest.theirs.equals(theirs) || now - contest.firstSign > WINDOW.toNanos()) {
             contest.signs = 0;
@@ -96,13 +96,13 @@ public final class WriteConflictDetector {
         contest.signs++;
     }
 
-    /** Whether the Service is to be left alone now. */
+    /** Returns whether the Service is paused. */
     public boolean isPaused(ServiceKey service, long now) {
         Contest contest = contests.get(service);
         return contest != null && contest.signs >= SIGNS && now - contest.pausedUntil < 0;
     }
 
-    /** For a Service that {@link #isPaused}: when to decide on it; empty when somebody has been told that already. */
+    /** Returns when to reconcile a Service that {@link #isPaused}; empty if that is already scheduled. */
     public Optional<Duration> comeBack(ServiceKey service, long now) {
         Contest contest = contests.get(service);
         if (contest == null || contest.waits) {
