@@ -325,7 +325,7 @@ public final class Announcer {
                 stages.planner().servicesFirst(),
                 stages.planner().standIns().gossiped(),
                 now);
-        boolean listens = !seen.open().of(IpFamily.IPV4).isEmpty()
+        boolean listens = !around.open().open(IpFamily.IPV4).isEmpty()
                 || seen.links().usable(IpFamily.IPV4).isEmpty();
         if (started && !withdrawn && listens) {
             // After the description: by an earlier one this node ranks last, and its stand-in would take over.

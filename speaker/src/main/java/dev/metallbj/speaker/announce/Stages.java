@@ -66,7 +66,7 @@ record Stages(
 
         SpeakerMacs macs = new SpeakerMacs(neighbours);
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
-        QuestionSender questions = new QuestionSender(prober, planner, foreign, budget, sender, wireMetrics);
+        QuestionSender questions = new QuestionSender(prober, planner, foreign, macs, budget, sender, wireMetrics);
 
         ClaimListener listener = new ClaimListener(node, gossip, cluster, macs, foreign, planner, services, notices);
         return new Stages(foreign, planner, table, services, macs, sender, questions, listener);

@@ -92,8 +92,8 @@ final class Ownership {
     /** Whether this node ranks first, but leaves the IP with the node that took it over. */
     private boolean deferring;
 
-    /** The API revision at which this speaker lost a contest. It does not try again until its view has changed. */
-    private long lostAtRevision = -1;
+    /** The view with which this speaker lost a disagreement. It does not try again until that has changed. */
+    private long lostWithView = -1;
 
     private @Nullable Contest contest;
 
@@ -183,7 +183,7 @@ final class Ownership {
         }
 
         boolean ownerKeepsIp = situation.keeps(owner, replier, !ranksFirst || deferring);
-        if (ranksFirst && !ownerKeepsIp && situation.revision() != lostAtRevision) {
+        if (ranksFirst && !ownerKeepsIp && situation.viewOf(replier) != lostWithView) {
             take(situation, first, "the owner ranks lower");
             return NOBODY;
         }
@@ -313,7 +313,7 @@ final class Ownership {
         if (!outranked && !situation.losesDisagreement(current.node, current.lastClaim - current.firstClaim)) {
             return false;
         }
-        lostAtRevision = outranked ? lostAtRevision : situation.revision();
+        lostWithView = outranked ? lostWithView : situation.viewOf(current.node);
         yieldTo(situation, current.node, current.node, outranked ? "it ranks higher" : "its view of the API prevails");
         return true;
     }

@@ -37,7 +37,7 @@ final class PlanningContext {
     Group group = Group.OFF;
     OpenInterfaces open = OpenInterfaces.NONE;
 
-    /** False while this speaker is joining the group. It then keeps its IPs, and yields to any claim. */
+    /** False while this speaker is joining the group. It then takes no IPs, and keeps those that it has. */
     boolean mayTakeOver = true;
 
     boolean leaving;

@@ -90,7 +90,12 @@ final class Situation {
         return context.prober;
     }
 
-    long revision() {
+    /** Returns a number that changes with this speaker's view of the API, and when gossip loses or finds the node. */
+    long viewOf(String node) {
+        return 2 * revision() + (isLive(node) ? 1 : 0);
+    }
+
+    private long revision() {
         return context.cluster.revision();
     }
 
@@ -221,9 +226,6 @@ final class Situation {
     boolean isOutrankedBy(String node) {
         if (node.isEmpty() || neighbors.isLeaving(node, now)) {
             return false;
-        }
-        if (!context.mayTakeOver) {
-            return true;
         }
         Decision both = isLive(node) ? decision : context.elections.decide(service, rankedView, node);
         List<String> ranking = both instanceof Decision.Announce announce ? announce.ranking() : List.of();

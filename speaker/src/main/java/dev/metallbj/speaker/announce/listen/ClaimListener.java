@@ -69,7 +69,9 @@ public final class ClaimListener {
      */
     public void hear(Claim claim, Links own, long now) {
         // Two interfaces of this node may be on the same segment.
-        if (isOwn(claim.station(), own) || planner.standIns().replied(claim, now)) {
+        if (isOwn(claim.station(), own)
+                || planner.standIns().replied(claim, now)
+                || macs.identified(claim, cluster::speakerPods, now)) {
             return;
         }
         Optional<String> sender = speaker(claim.station(), now);
@@ -90,13 +92,16 @@ public final class ClaimListener {
     private Optional<String> speaker(MacAddress mac, long now) {
         return gossip.group().phase() == Group.Phase.OFF
                 ? Optional.empty()
-                : macs.nodeOf(mac, cluster.speakerPods(), now);
+                : macs.nodeOf(mac, cluster::speakerPods, now);
     }
 
     private void hearForeignHost(Claim claim, long now) {
         Set<String> holders = services.holders(claim.ip());
         if (!holders.isEmpty() || foreign.isWatching(claim.ip())) {
             log.claimed(claim, now);
+        }
+        if (!holders.isEmpty() && claim.form().isGratuitous() && planner.rules().keepsTakenOverIps()) {
+            macs.identify(claim, cluster.speakerPods(), node, now);
         }
         if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION) {
             foreign.claimed(claim, holders, now);

@@ -3,64 +3,115 @@ package dev.metallbj.speaker.announce.members;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.inquiry.Budget;
+import dev.metallbj.speaker.inquiry.Question;
+import dev.metallbj.speaker.inquiry.Target;
+import dev.metallbj.speaker.packet.Claim;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * Which speaker a MAC belongs to (behaviour 7.5): it is in the Meta of a member, or answers for the address of a node that has a
- * speaker Pod. The second is read from the kernel's neighbour table: gossip tries every speaker Pod twice a second, so the kernel knows. Owned
- * by the announcer's loop thread.
- */
+/** Finds the speaker to which a MAC address belongs (behaviour 7.5). Owned by the announcer's loop thread. */
 public final class SpeakerMacs {
-    /** A claim from an unknown MAC makes us read the table, but not at the rate of the wire. */
-    private static final long READ_AGAIN_NANOS = Duration.ofMillis(500).toNanos();
+    /** A claim from an unknown address causes a lookup, but not at the rate at which frames can arrive. */
+    private static final long LOOKUP_INTERVAL = Duration.ofMillis(500).toNanos();
 
-    private final Supplier<Map<MacAddress, List<IpAddress>>> neighbours;
-    private Map<MacAddress, String> fromMeta = Map.of();
+    private static final long IDENTIFY_TIMEOUT = Duration.ofSeconds(1).toNanos();
+    private static final int MAX_IDENTIFY_PROBES = 8;
+
+    private final Supplier<Map<MacAddress, List<IpAddress>>> neighborTable;
+
+    /** An address stays after its interface has left the metadata, because gossip may miss the interface's return. */
+    private final Map<MacAddress, String> known = new HashMap<>();
+
+    private final List<Question> probes = new ArrayList<>();
+    private Group group = Group.OFF;
     private Map<MacAddress, List<IpAddress>> table = Map.of();
-    private long readAgainAt;
+    private long nextLookup = Long.MIN_VALUE;
+    private Optional<MacAddress> identifying = Optional.empty();
+    private long identifyUntil = Long.MIN_VALUE;
 
-    /** @param neighbours the kernel's: who answers for which addresses */
-    public SpeakerMacs(Supplier<Map<MacAddress, List<IpAddress>>> neighbours) {
-        this.neighbours = neighbours;
+    /** @param neighborTable reads the kernel's table, which has every speaker Pod that gossip tries to reach */
+    public SpeakerMacs(Supplier<Map<MacAddress, List<IpAddress>>> neighborTable) {
+        this.neighborTable = neighborTable;
     }
 
-    /** The group has changed. */
-    public void follow(Group group) {
-        Map<MacAddress, String> macs = new HashMap<>();
+    /** Learns the addresses in the members' metadata. */
+    public void follow(Group current) {
+        Set<String> forgotten = new HashSet<>(group.peers().keySet());
+        forgotten.removeAll(current.peers().keySet());
+        known.values().removeAll(forgotten);
+        group = current;
         group.peers()
-                .forEach((node, peer) -> peer.meta().ifPresent(meta -> {
-                    for (MemberMeta.Interface one : meta.interfaces()) {
-                        macs.put(one.mac(), node);
-                    }
-                }));
-        fromMeta = macs;
+                .forEach((node, peer) ->
+                        peer.meta().ifPresent(meta -> meta.interfaces().forEach(each -> known.put(each.mac(), node))));
     }
 
-    /** The node whose speaker has this MAC; empty if it is nobody's that we know. */
-    public Optional<String> nodeOf(MacAddress mac, Collection<SpeakerPod> pods, long now) {
-        String node = fromMeta.get(mac);
+    /** Returns the node whose speaker has the address, if it is known. */
+    public Optional<String> nodeOf(MacAddress mac, Supplier<Collection<SpeakerPod>> pods, long now) {
+        String node = known.get(mac);
         if (node != null) {
             return Optional.of(node);
         }
-        if (now - readAgainAt >= 0) {
-            readAgainAt = now + READ_AGAIN_NANOS;
-            table = neighbours.get();
+        if (now >= nextLookup) {
+            nextLookup = now + LOOKUP_INTERVAL;
+            table = neighborTable.get();
         }
         List<IpAddress> addresses = table.getOrDefault(mac, List.of());
-        for (SpeakerPod pod : pods) {
-            if (!Collections.disjoint(pod.addresses(), addresses)) {
-                return Optional.of(pod.node());
-            }
+        return addresses.isEmpty() ? Optional.empty() : nodeWith(addresses, pods.get());
+    }
+
+    private static Optional<String> nodeWith(List<IpAddress> addresses, Collection<SpeakerPod> pods) {
+        return pods.stream()
+                .filter(pod -> !Collections.disjoint(pod.addresses(), addresses))
+                .map(SpeakerPod::node)
+                .findFirst();
+    }
+
+    /**
+     * Probes an unknown sender for the addresses of the speakers that gossip has not reached. On a second network, the
+     * neighbor table does not list them, but by default Linux replies for its addresses on every interface.
+     */
+    public void identify(Claim claim, Collection<SpeakerPod> pods, String self, long now) {
+        if (now < identifyUntil) {
+            return;
         }
-        return Optional.empty();
+        identifying = Optional.of(claim.station());
+        identifyUntil = now + IDENTIFY_TIMEOUT;
+        Set<String> live = group.live();
+        pods.stream()
+                .filter(pod -> !pod.node().equals(self) && !live.contains(pod.node()))
+                .flatMap(pod -> pod.addresses().stream().filter(IpAddress::isV4))
+                .limit(MAX_IDENTIFY_PROBES)
+                .forEach(ip -> probes.add(new Question(
+                        new Target(ip, claim.interfaceName()), List.of(claim.station()), Budget.Purpose.BACKGROUND)));
+    }
+
+    /** Processes a claim. Returns whether it is the reply to one of the probes of {@link #identify}. */
+    public boolean identified(Claim claim, Supplier<Collection<SpeakerPod>> pods, long now) {
+        if (now >= identifyUntil
+                || claim.form() != Claim.Form.REPLY
+                || !identifying.equals(Optional.of(claim.station()))) {
+            return false;
+        }
+        Optional<String> node = nodeWith(List.of(claim.ip()), pods.get());
+        node.ifPresent(name -> known.put(claim.station(), name));
+        return node.isPresent();
+    }
+
+    /** Returns the probes to send now. */
+    public List<Question> takeProbes() {
+        List<Question> taken = List.copyOf(probes);
+        probes.clear();
+        return taken;
     }
 }

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.announce.send;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.announce.decide.AnnouncementPlanner;
 import dev.metallbj.speaker.announce.decide.ForeignHosts;
+import dev.metallbj.speaker.announce.members.SpeakerMacs;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
 import dev.metallbj.speaker.inquiry.Budget;
 import dev.metallbj.speaker.inquiry.Prober;
@@ -16,6 +17,7 @@ public final class QuestionSender {
     private final Prober prober;
     private final AnnouncementPlanner planner;
     private final ForeignHosts foreign;
+    private final SpeakerMacs macs;
     private final Budget budget;
     private final GratuitousSender sender;
     private final WireMetrics metrics;
@@ -25,12 +27,14 @@ public final class QuestionSender {
             Prober prober,
             AnnouncementPlanner planner,
             ForeignHosts foreign,
+            SpeakerMacs macs,
             Budget budget,
             GratuitousSender sender,
             WireMetrics metrics) {
         this.prober = prober;
         this.planner = planner;
         this.foreign = foreign;
+        this.macs = macs;
         this.budget = budget;
         this.sender = sender;
         this.metrics = metrics;
@@ -43,6 +47,7 @@ public final class QuestionSender {
         if (planner.rules().standsIn()) {
             planner.standIns().tests(now).forEach(sender::test);
         }
+        macs.takeProbes().forEach(this::send);
         foreign.collect(budget, now).forEach(this::send);
         for (Question notification : planner.ownerships().takeNotifications()) {
             notification.to().forEach(mac -> sender.claimTo(mac, notification.target()));
