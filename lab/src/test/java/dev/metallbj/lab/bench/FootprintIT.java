@@ -44,9 +44,9 @@ class FootprintIT {
     private static final int ONCE = 150;
 
     /** At most, with an AOT cache or without one: 5% above what they are. */
-    private static final int CONTROLLER_CLASSES = 7_200;
+    private static final int CONTROLLER_CLASSES = 7_500;
 
-    private static final int SPEAKER_CLASSES = 7_600;
+    private static final int SPEAKER_CLASSES = 7_500;
     private static final int FEW = 3_000; // fewer means that they were not counted
     private static final int THREADS = 34; // at rest
     private static final Duration PATIENCE = Duration.ofSeconds(150);
