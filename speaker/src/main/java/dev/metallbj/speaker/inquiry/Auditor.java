@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks continuously that other speakers still reply on each interface (behaviour 7.6).
@@ -43,6 +44,7 @@ public final class Auditor {
     private final Neighbors neighbors;
     private final Prober prober;
     private final Samples samples;
+    private Set<String> watched = Set.of();
     private long nextAudit = Neighbor.LONG_AGO;
     private long nextDue = Prober.NEVER;
 
@@ -87,6 +89,23 @@ public final class Auditor {
         }
     }
 
+    /** Sets the speakers from which this one would take over an IP. In a large cluster, they are audited first. */
+    public void watch(Set<String> nodes) {
+        watched = nodes;
+    }
+
+    /** Audits a speaker out of turn, because another one has unexpectedly claimed one of its IPs. */
+    public void expedite(String node, String interfaceName, long now) {
+        neighbors
+                .find(node, interfaceName)
+                .filter(neighbor -> neighbor.reachability == Reachability.REPLYING
+                        && now - neighbor.heardAt > INTERVAL
+                        && !neighbor.isBusy()
+                        && neighbors.repliesToLivenessProbes(node))
+                .ifPresent(neighbor ->
+                        prober.probe(node, new Target(LivenessProbe.TARGET, interfaceName), Budget.Purpose.BACKGROUND));
+    }
+
     private void auditClosely(Neighbor neighbor, int count, long now) {
         if (now >= neighbor.nextAudit) {
             neighbor.nextAudit = now + SHORT_INTERVAL;
@@ -103,10 +122,17 @@ public final class Auditor {
                 neighbors.get(node, interfaceName);
             }
         });
-        neighbors.on(interfaceName).stream()
+        List<Neighbor> due = neighbors.on(interfaceName).stream()
                 .filter(neighbor -> now >= neighbor.nextAudit && !neighbor.isBusy() && isAudited(neighbor))
                 .sorted(Comparator.comparingLong(neighbor -> neighbor.nextAudit))
-                .limit(SPEAKERS_PER_INTERVAL - (hasUnknownSpeakers ? 1 : 0))
+                .toList();
+        int limit = SPEAKERS_PER_INTERVAL - (hasUnknownSpeakers ? 1 : 0);
+        // One place is kept free, so that every speaker gets its turn.
+        Stream<Neighbor> preferred =
+                due.stream().filter(neighbor -> watched.contains(neighbor.node)).limit(limit - 1);
+        Stream.concat(preferred, due.stream())
+                .distinct()
+                .limit(limit)
                 .toList()
                 .forEach(neighbor -> audit(neighbor, now));
         if (hasUnknownSpeakers) {

@@ -179,6 +179,7 @@ public final class AnnouncementPlanner {
                 .map(service -> service.watched)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
+        table.auditor.watch(watched);
         return Optional.of(watched);
     }
 

@@ -30,10 +30,11 @@ public final class OwnershipTable {
     final Map<String, ServiceState> services = new HashMap<>();
     final SharedAddresses sharers = new SharedAddresses();
 
+    final Auditor auditor;
+
     private final PlanningContext context;
     private final BiFunction<ServiceState, Long, Optional<Situation>> situations;
     private final AuditSamples samples;
-    private final Auditor auditor;
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at));
     private final Set<String> due = new LinkedHashSet<>();
 
@@ -115,6 +116,11 @@ public final class OwnershipTable {
             } else {
                 if (gratuitous && (ownership.state() == Ownership.State.WAITING || !node.equals(ownership.replier()))) {
                     context.neighbors.tookIp(node, claim.interfaceName(), now);
+                }
+                if (gratuitous
+                        && !node.equals(service.winner)
+                        && ownership.replier().equals(service.winner)) {
+                    auditor.expedite(service.winner, claim.interfaceName(), now);
                 }
                 heardWhileIdle(service, ownership, node, named, gratuitous, now);
                 reportSplitBrain(service, ownership, node);
