@@ -46,6 +46,8 @@ class CombinedFaultsIT {
     /** Long enough for every owner to be probed, and for a wrong move to start. */
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);
 
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
     /** A new leader does not change home nodes during this time. */
     private static final Duration CONTROLLER_GRACE_PERIOD = Duration.ofSeconds(30);
 
@@ -243,9 +245,10 @@ class CombinedFaultsIT {
         }
     }
 
+    /** The speakers reach the API server at different times. An early one may serve the IPs of a late one until then. */
     @Test
     @Order(11)
-    void afterAColdStartEachSpeakerAnnouncesOnlyItsOwnIps() {
+    void aColdStartCausesNoDuplicatesAndEndsWithEveryIpAtHome() {
         lab.nodes().forEach(node -> node.host().unplug());
         product.speakers().forEach(Program::kill);
         lab.nodes().forEach(node -> node.host().plugIn());
@@ -257,7 +260,14 @@ class CombinedFaultsIT {
         }
         cluster.heal();
 
-        cluster.awaitHomeWithoutMoves(cluster.ips(), PATIENCE);
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        cluster.hold(
+                "no IP has two announcers",
+                cluster.ips(),
+                () -> System.nanoTime() - deadline > 0
+                        || product.speakers().stream().allMatch(Program::isReady),
+                seen -> seen.announcers().size() <= 1);
+        cluster.await("every IP is back at its home", cluster.ips(), RECOVERY_LIMIT, Observation::isAtHome);
         assertStayHome(cluster.ips());
     }
 

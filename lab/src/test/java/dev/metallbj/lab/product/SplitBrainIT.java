@@ -287,6 +287,7 @@ class SplitBrainIT {
     @Test
     @Order(7)
     void aNodeWithoutASpeakerKeepsTheIpsForWhichItsKernelReplies() throws InterruptedException {
+        segment.inspectAnswers(); // otherwise a stand-in would keep the IPv6 address on the node too
         owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
         try {
             long begin = System.nanoTime();

@@ -15,6 +15,7 @@ import dev.metallbj.lab.node.ServiceHome;
 import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.probe.Survey;
 import dev.metallbj.lab.program.LogLine;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,6 +43,9 @@ final class TwoNetworkCluster implements AutoCloseable {
 
     /** An expected state may be interrupted for this long, because a busy machine delays replies. */
     private static final Duration GLITCH_LIMIT = Duration.ofSeconds(1);
+
+    /** Limits the checks that follow a period to distinguish a glitch at its end from a failure. */
+    private static final int MAX_EXTRA_CHECKS = 50;
 
     private static final String POOL = """
             apiVersion: metallb.io/v1beta1
@@ -130,7 +135,7 @@ final class TwoNetworkCluster implements AutoCloseable {
     private final Client publicClient;
     private final Map<Network, Survey> surveys = new EnumMap<>(Network.class);
     private final List<ServiceIp> ips = new ArrayList<>();
-    private final Map<Node, Integer> logSizesAtReset = new HashMap<>();
+    private final Map<Program, Integer> logSizesAtReset = new HashMap<>();
 
     private TwoNetworkCluster(Product product) {
         this.product = product;
@@ -236,9 +241,8 @@ final class TwoNetworkCluster implements AutoCloseable {
                 .map(Observation::ip)
                 .toList());
         await("every IP is back at its home", ips, PATIENCE, Observation::isAtHome);
-        lab.nodes()
-                .forEach(node ->
-                        logSizesAtReset.put(node, product.speaker(node).log().size()));
+        product.speakers()
+                .forEach(speaker -> logSizesAtReset.put(speaker, speaker.log().size()));
     }
 
     /** Lets both networks forward all frames again. */
@@ -294,10 +298,16 @@ final class TwoNetworkCluster implements AutoCloseable {
 
     /** Asserts that each IP meets the expectation throughout the period, apart from short glitches. */
     void hold(String expectation, List<ServiceIp> checked, Duration period, Predicate<Observation> expected) {
+        long end = System.nanoTime() + period.toNanos();
+        hold(expectation, checked, () -> System.nanoTime() - end >= 0, expected);
+    }
+
+    /** Asserts that each IP meets the expectation until a condition is true, apart from short glitches. */
+    void hold(String expectation, List<ServiceIp> checked, BooleanSupplier isOver, Predicate<Observation> expected) {
         assertTrue(!checked.isEmpty(), "no IP to check");
-        long start = System.nanoTime();
         Map<ServiceIp, Long> wrongSince = new HashMap<>();
-        while (System.nanoTime() - start < period.toNanos() || !wrongSince.isEmpty()) {
+        int extraChecks = 0;
+        while (!isOver.getAsBoolean() || !wrongSince.isEmpty() && extraChecks++ < MAX_EXTRA_CHECKS) {
             long now = System.nanoTime();
             List<Observation> wrong = new ArrayList<>();
             for (Observation seen : observe(checked)) {
@@ -310,8 +320,8 @@ final class TwoNetworkCluster implements AutoCloseable {
             if (!wrong.isEmpty()) {
                 fail(failure(expectation, wrong));
             }
-            assertTrue(now - start < period.plus(PATIENCE).toNanos(), () -> expectation + ", but IPs keep flapping");
         }
+        assertTrue(wrongSince.isEmpty(), () -> "expected that " + expectation + ", but IPs keep flapping");
     }
 
     /** Asserts that all IPs are served by their home nodes within the limit, and no other node ever replies for one. */
@@ -331,7 +341,7 @@ final class TwoNetworkCluster implements AutoCloseable {
         for (Node node : lab.nodes()) {
             List<LogLine> log = product.speaker(node).log();
             List<String> lines = log.stream()
-                    .skip(Math.min(log.size(), logSizesAtReset.getOrDefault(node, 0)))
+                    .skip(logSizesAtReset.getOrDefault(product.speaker(node), 0))
                     .filter(line -> !line.event().equals("gratuitousBurst"))
                     .map(LogLine::text)
                     .filter(line -> line.contains(service) || !line.contains(NAMESPACE + "/eth"))
