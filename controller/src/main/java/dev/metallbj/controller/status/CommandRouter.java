@@ -37,7 +37,7 @@ final class CommandRouter {
                         ListCommands.services(diagnose(), query.get("namespace"), query.get("pool"), query.get("node"));
             case "/nodes" -> _ -> ListCommands.nodes(diagnose());
             case "/pools" -> _ -> ListCommands.pools(diagnose());
-            case "/history" -> query -> ListCommands.history(diagnose(), query.get("namespace"));
+            case "/history" -> query -> ListCommands.history(diagnose().snapshot(), query.get("namespace"));
             case "/who" -> this::who;
             case "/why" -> this::why;
             case "/story" -> query -> query.has("node") ? DetailsCommands.node(diagnose(), query.node()) : why(query);

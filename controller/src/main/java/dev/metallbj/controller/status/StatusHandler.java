@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Serves the status page's files, its {@code /overview} and the plugin's commands, for GET and HEAD. Any thread. */
@@ -115,11 +116,8 @@ public final class StatusHandler {
                 case "yaml" -> DataFormat.writeYaml(response.data(), out);
                 default -> {
                     PrintWriter text = new PrintWriter(out, false, StandardCharsets.UTF_8);
-                    new TextPrinter(
-                                    query.is("colour", "true"),
-                                    format.equals("wide"),
-                                    line -> text.append(line).append('\n'))
-                            .print(response.text());
+                    Consumer<String> lines = line -> text.append(line).append('\n');
+                    response.text().accept(new TextPrinter(query.is("colour", "true"), format.equals("wide"), lines));
                     text.flush();
                 }
             }

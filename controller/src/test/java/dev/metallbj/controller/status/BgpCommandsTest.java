@@ -131,7 +131,7 @@ class BgpCommandsTest {
 
     @Test
     void remainingRoutes() {
-        cluster.run("/what-if?node=a").has(0, "shop/web 198.18.0.1 b, c b, c");
+        cluster.run("/what-if?node=a").has(0, "shop/web 198.18.0.1 b,c b,c");
         web.routedBy("a");
         cluster.run("/what-if?node=a").has(1, "1 would have no other route", "198.18.0.1 a none");
         web.local("a");

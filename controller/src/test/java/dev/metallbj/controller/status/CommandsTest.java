@@ -80,6 +80,7 @@ class CommandsTest {
         assertEquals(new Output(0, """
                 shop/web is announced by a.
 
+                Details
                   IPs: 198.18.0.1
                   Ports: 80/TCP
                   Pool: home

@@ -9,12 +9,11 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.DataGap;
-import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.NodeView;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -194,16 +193,7 @@ class ServiceFaultsTest {
         assertEquals(List.of(), cluster.problems(), "a new Service is pending for a moment");
         cluster.waitForGracePeriod();
         assertEquals(List.of("error not-assigned"), cluster.problems());
-        cluster.rejectedWrites.put(
-                "shop/s0",
-                new EventInfo(
-                        cluster.now,
-                        true,
-                        "Service",
-                        "shop/s0",
-                        "StatusUpdateRejected",
-                        "denied by policy",
-                        Optional.empty()));
+        cluster.pending("s0", ServiceInfo.Shortfall.WRITE_REJECTED, "denied by policy");
         assertEveryView("error write-rejected", 1, "1 Service is pending: denied by policy.");
     }
 

@@ -63,7 +63,6 @@ final class TestCluster implements StatusSource {
     final Map<ServiceKey, TestService> services = new TreeMap<>();
     final Map<ServiceKey, UnmanagedService> unmanaged = new HashMap<>();
     final List<EventInfo> events = new ArrayList<>();
-    final Map<String, EventInfo> rejectedWrites = new HashMap<>();
     final List<DataGap> gaps = new ArrayList<>();
     final List<String> readinessProblems = new ArrayList<>();
     final Map<String, Instant> peers = new HashMap<>();
@@ -211,7 +210,7 @@ final class TestCluster implements StatusSource {
     void pending(String name, String reason, String message) {
         TestService service = service(name);
         service.addresses = List.of();
-        service.shortfall = Optional.of(new ServiceInfo.Shortfall(reason, message, START, ""));
+        service.shortfall = Optional.of(new ServiceInfo.Shortfall(reason, message, ""));
     }
 
     void moved(String name, String from, String to, String cause, long silentMillis) {
@@ -294,7 +293,6 @@ final class TestCluster implements StatusSource {
                                 announcements,
                                 new BgpState(peers, bgpAdvertisements, sessions, routes, START),
                                 events,
-                                rejectedWrites,
                                 polled,
                                 gaps)
                         : OnDemandState.NOT_WATCHED,

@@ -17,11 +17,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The inputs of one diagnosis, and the problems found so far. Groups causes by their ID. Not thread-safe. */
 final class CheckContext {
+    static final String CONTROLLER_LOGS = "logs -l app.kubernetes.io/component=controller --tail=50";
     private static final int MAX_NAMED_SERVICES = 100;
 
     final ClusterSnapshot snapshot;
@@ -70,6 +72,10 @@ final class CheckContext {
         return Stream.concat(Stream.of(service.key().toString()), ofAddresses)
                 .flatMap(subject -> bySubject.getOrDefault(subject, List.of()).stream())
                 .toList();
+    }
+
+    Optional<Cause> reported(ServiceInfo service, ProblemCode code) {
+        return causesFor(service).stream().filter(one -> one.code() == code).findFirst();
     }
 
     /** Links a Service to its causes. If the Service is down, the first cause is the reason. */

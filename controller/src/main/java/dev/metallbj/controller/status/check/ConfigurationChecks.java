@@ -12,18 +12,17 @@ import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
-import dev.metallbj.controller.status.snapshot.BgpState;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Checks pools and advertisements. A fault that affects no Service yet is a warning. */
@@ -31,135 +30,89 @@ final class ConfigurationChecks {
     private ConfigurationChecks() {}
 
     static void run(CheckContext context) {
-        checkValidity(context);
         ClusterSnapshot snapshot = context.snapshot;
+        String poolError = snapshot.installation().poolError();
+        checkValidity(context, poolError);
         if (!snapshot.knowsElectionInputs()) {
             return;
         }
-        Map<String, Map<String, String>> labels =
-                Config.labels(snapshot.config().pools());
-        for (L2Advertisement advertisement : snapshot.config().advertisements()) {
+        Config config = snapshot.config();
+        Map<String, Map<String, String>> labels = Config.labels(config.pools());
+        for (L2Advertisement advertisement : config.advertisements()) {
             Set<String> missing = PoolReach.of(advertisement, labels).missing();
             // While the pools are invalid, a pool may exist without being in effect.
-            if (!missing.isEmpty() && snapshot.installation().poolError().isEmpty()) {
-                context.add(Cause.warning(
-                                ProblemCode.UNKNOWN_POOL,
-                                new ObjectName("L2Advertisement", advertisement.name()),
-                                "L2Advertisement \"" + advertisement.name() + "\" names "
-                                        + Phrases.objects("pool", missing) + ", which "
-                                        + (missing.size() == 1 ? "does" : "do") + " not exist",
-                                "correct spec.ipAddressPools, or create the pool")
-                        .withValue(String.join(",", new TreeSet<>(missing))));
+            if (!missing.isEmpty() && poolError.isEmpty()) {
+                ObjectName about = new ObjectName("L2Advertisement", advertisement.name());
+                context.add(Cause.danglingReference(ProblemCode.UNKNOWN_POOL, about, "pool", missing)
+                        .fix("correct spec.ipAddressPools, or create the pool"));
             }
         }
         Layer2Causes layer2 = new Layer2Causes(context);
-        for (Pool pool : snapshot.config().pools()) {
+        for (Pool pool : config.pools()) {
             checkPool(context, layer2, pool).ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
         }
-        checkNodeAddresses(context);
+        checkNodeAddresses(context, config);
     }
 
-    private static void checkValidity(CheckContext context) {
-        String poolError = context.snapshot.installation().poolError();
+    private static void checkValidity(CheckContext context, String poolError) {
         if (!poolError.isEmpty()) {
-            context.add(Cause.error(
-                    ProblemCode.CONFIGURATION,
-                    ObjectName.CLUSTER,
-                    "The pools are invalid, so the last valid configuration stays in effect: " + poolError,
-                    "correct the named object: " + context.kubectl("get ipaddresspools")));
+            String text = "The pools are invalid, so the last valid configuration stays in effect: " + poolError;
+            context.add(Cause.error(ProblemCode.CONFIGURATION, text)
+                    .fix("correct the named object: " + context.kubectl("get ipaddresspools")));
         }
-        Map<String, List<String>> byError = new TreeMap<>();
-        context.nodes.runningReports().forEach((node, report) -> {
-            if (!report.configError().isEmpty() && !report.configError().equals(poolError)) {
-                byError.computeIfAbsent(report.configError(), _ -> new ArrayList<>())
-                        .add(node);
-            }
+        context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {
+            String text = "The configuration is rejected on " + Phrases.and(nodes) + ": " + error;
+            context.add(Cause.error(ProblemCode.SPEAKER_CONFIGURATION, ObjectName.node(nodes.getFirst()), text)
+                    .fix("correct the named object. Until then, its last valid version stays in effect"));
         });
-        byError.forEach((error, nodes) -> context.add(Cause.error(
-                ProblemCode.SPEAKER_CONFIGURATION,
-                ObjectName.node(nodes.getFirst()),
-                "The configuration is rejected on " + Phrases.and(nodes) + ": " + error,
-                "correct the named object. Until then, its last valid version stays in effect")));
     }
 
     /** Returns the reason why a new Service in this pool would not be announced. */
     private static Optional<Cause> checkPool(CheckContext context, Layer2Causes layer2, Pool pool) {
         ClusterSnapshot snapshot = context.snapshot;
-        List<L2Advertisement> l2 = snapshot.config().advertisementsOf(pool.name());
-        List<Advertisement> bgp = snapshot.onDemand().bgp().advertisementsOf(pool.name());
-        if (l2.isEmpty() && bgp.isEmpty()) {
-            return snapshot.onDemand().knows(DataGap.Topic.BGP)
-                    ? Optional.of(noAdvertisement(snapshot, pool.name()))
-                    : Optional.empty();
+        if (snapshot.config().advertisementsOf(pool.name()).isEmpty()) {
+            List<Advertisement> bgp = snapshot.bgp().advertisementsOf(pool.name());
+            return bgp.isEmpty()
+                    ? noAdvertisement(snapshot, pool.name())
+                    : BgpChecks.noNode(snapshot, pool.name(), bgp);
         }
-        if (l2.isEmpty()) {
-            return BgpChecks.noNode(snapshot, pool.name(), bgp);
-        }
-        // Runs the election for an imaginary Service with an IP from the pool.
-        Optional<IpAddress> ip = pool.ranges().stream()
+        return pool.ranges().stream()
                 .flatMap(range -> Stream.of(range.last(), range.first()))
-                .filter(pool::contains)
-                .findFirst();
-        if (ip.isEmpty() || context.nodes.runningReports().isEmpty()) {
-            return Optional.empty();
-        }
-        ServiceInfo probe = new ServiceInfo(
-                new ServiceKey("", ""),
-                snapshot.time(),
-                Map.of(),
-                List.of(ip.get().toString()),
-                pool.name(),
-                List.of(),
-                Optional.empty(),
-                false,
-                false,
-                List.of(),
-                Optional.empty());
-        return layer2.find(probe)
-                .filter(cause -> cause.code() == ProblemCode.NO_NODE
-                        || cause.code() == ProblemCode.NO_INTERFACE
-                        || (cause.code() == ProblemCode.EXCLUDED && context.election.hasReportedSettings()));
+                .filter(ip ->
+                        pool.contains(ip) && !context.nodes.runningReports().isEmpty())
+                .findFirst()
+                .flatMap(ip -> layer2.find(ServiceInfo.of(new ServiceKey("", ""), List.of("" + ip), pool.name())))
+                .filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()))
+                .filter(cause -> cause.code() != ProblemCode.EXCLUDED || context.election.hasReportedSettings());
     }
 
-    static Cause noAdvertisement(ClusterSnapshot snapshot, String pool) {
+    /** Explains a missing L2Advertisement. Returns empty if there may be a BGPAdvertisement that is not known. */
+    static Optional<Cause> noAdvertisement(ClusterSnapshot snapshot, String pool) {
         List<L2Advertisement> l2 = snapshot.config().advertisementsOf(pool);
-        if (!l2.isEmpty()) {
-            return Cause.error(
-                    ProblemCode.NO_ADVERTISEMENT,
-                    ObjectName.pool(pool),
-                    "the serviceSelectors of "
-                            + Phrases.objects(
-                                    "L2Advertisement",
-                                    l2.stream().map(L2Advertisement::name).toList())
-                            + " do not match the Service's labels",
-                    "change spec.serviceSelectors, or label the Service");
-        }
-        BgpState bgp = snapshot.onDemand().bgp();
-        String kinds = bgp.peers().isEmpty() && bgp.advertisements().isEmpty()
-                ? "L2Advertisement"
-                : "L2Advertisement or BGPAdvertisement";
-        return Cause.error(
-                ProblemCode.NO_ADVERTISEMENT,
-                ObjectName.pool(pool),
-                "no " + kinds + " selects pool \"" + pool + "\"",
-                "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]");
+        String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
+        String text = l2.isEmpty()
+                ? "no " + kinds + " selects pool \"" + pool + "\""
+                : "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
+        String fix = l2.isEmpty()
+                ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]"
+                : "change spec.serviceSelectors, or label the Service";
+        Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
+        return snapshot.onDemand().knows(DataGap.Topic.BGP) ? Optional.of(cause.fix(fix)) : Optional.empty();
     }
 
-    private static void checkNodeAddresses(CheckContext context) {
+    private static void checkNodeAddresses(CheckContext context, Config config) {
         Map<String, List<String>> byPool = new TreeMap<>();
         for (NodeInfo node : context.snapshot.nodes().values()) {
-            for (IpAddress address : node.addresses()) {
-                context.snapshot
-                        .config()
-                        .poolOf(address)
+            for (IpAddress ip : node.addresses()) {
+                config.poolOf(ip)
                         .ifPresent(pool -> byPool.computeIfAbsent(pool.name(), _ -> new ArrayList<>())
-                                .add(address + " (" + node.name() + ")"));
+                                .add(ip + " (" + node.name() + ")"));
             }
         }
-        byPool.forEach((pool, addresses) -> context.add(Cause.warning(
-                ProblemCode.NODES_IN_POOL,
-                ObjectName.pool(pool),
-                "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses),
-                "remove them from spec.addresses")));
+        byPool.forEach((pool, addresses) -> {
+            String text = "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses);
+            context.add(Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
+                    .fix("remove them from spec.addresses"));
+        });
     }
 }

@@ -6,7 +6,6 @@ import dev.metallbj.controller.status.model.ElectionModel;
 import dev.metallbj.controller.status.model.NodeHealth;
 import dev.metallbj.controller.status.problem.Check;
 import dev.metallbj.controller.status.problem.Level;
-import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.DataGap.Topic;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -46,7 +46,7 @@ public record Diagnosis(
         CheckContext context = new CheckContext(snapshot, previous);
         InstallationChecks.run(context);
         NodeChecks.run(context);
-        ReportChecks.run(context);
+        new ReportChecks(context).run();
         // The Service checks link each Service to the problems that were found above.
         List<ServiceStatus> services = ServiceChecks.run(context);
         BgpChecks.run(context);
@@ -76,19 +76,8 @@ public record Diagnosis(
         return snapshot.onDemand().knows(Topic.ANNOUNCEMENTS);
     }
 
-    /** Returns the problems that concern an object. */
-    public List<Problem> problemsOf(ObjectName object) {
-        return problems.stream()
-                .filter(problem -> problem.about().equals(object))
-                .toList();
-    }
-
-    /** Returns the problems that affect a Service. */
-    public List<Problem> problemsOf(ServiceStatus service) {
-        return problems.stream()
-                .filter(problem ->
-                        service.causes().stream().anyMatch(cause -> cause.id().equals(problem.id())))
-                .toList();
+    public List<Problem> problems(Predicate<Problem> filter) {
+        return problems.stream().filter(filter).toList();
     }
 
     public Optional<ServiceStatus> service(ServiceKey key) {

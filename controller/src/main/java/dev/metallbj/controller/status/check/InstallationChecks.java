@@ -8,16 +8,17 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
+import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Checks the controller, its permissions and its namespace, and that all components have the same version. */
 final class InstallationChecks {
     private static final String POD_SECURITY_LABEL = "pod-security.kubernetes.io/enforce";
+    private static final ObjectName WEBHOOK =
+            new ObjectName("ValidatingWebhookConfiguration", "metallb-webhook-configuration");
 
     /** A rollout counts as being in progress while any speaker is younger than this. */
     private static final Duration ROLLOUT_WINDOW = Duration.ofMinutes(10);
@@ -25,104 +26,77 @@ final class InstallationChecks {
     private InstallationChecks() {}
 
     static void run(CheckContext context) {
-        checkController(context);
-        checkGaps(context);
-        checkPodSecurity(context);
-        checkVersions(context);
+        checkController(context, context.snapshot.onDemand().polled());
+        checkGaps(context, context.snapshot.onDemand().gaps());
+        checkPodSecurity(context, context.snapshot.installation());
+        checkVersions(context, context.snapshot);
     }
 
-    private static void checkController(CheckContext context) {
-        List<String> problems = context.snapshot.installation().readinessProblems();
-        if (!problems.isEmpty()) {
-            context.add(Cause.error(
-                    ProblemCode.CONTROLLER_NOT_READY,
-                    ObjectName.CLUSTER,
-                    "The controller is not ready: " + String.join("; ", problems),
-                    "check its log: " + context.kubectl("logs -l app.kubernetes.io/component=controller --tail=50")));
+    private static void checkController(CheckContext context, OnDemandState.Polled polled) {
+        String reasons = String.join("; ", context.snapshot.installation().readinessProblems());
+        if (!reasons.isEmpty()) {
+            context.add(Cause.error(ProblemCode.CONTROLLER_NOT_READY, "The controller is not ready: " + reasons)
+                    .fix("check its log: " + context.kubectl(CheckContext.CONTROLLER_LOGS)));
         }
-        OnDemandState.Polled polled = context.snapshot.onDemand().polled();
-        polled.otherControllers()
-                .forEach((name, description) -> context.add(Cause.error(
-                        ProblemCode.ANOTHER_CONTROLLER,
-                        new ObjectName("Deployment", name),
-                        "Conflicting controller: " + description,
-                        "remove one of the controllers: " + context.kubectl("get deployments"))));
-        polled.webhookError()
-                .ifPresent(
-                        error -> context.add(
-                                Cause.error(
-                                        ProblemCode.WEBHOOK_AUTHORITY,
-                                        new ObjectName(
-                                                "ValidatingWebhookConfiguration", "metallb-webhook-configuration"),
-                                        "The API server does not trust the webhook, so pools and advertisements cannot be changed: "
-                                                + error,
-                                        "run the controller with the chart's RBAC roles so that it can write the caBundle, or delete the unused webhooks")));
+        polled.otherControllers().forEach((name, description) -> {
+            String text = "Conflicting controller: " + description;
+            context.add(Cause.error(ProblemCode.ANOTHER_CONTROLLER, new ObjectName("Deployment", name), text)
+                    .fix("remove one of the controllers: " + context.kubectl("get deployments")));
+        });
+        polled.webhookError().ifPresent(error -> {
+            String text = "The API server does not trust the webhook, so pools and advertisements cannot be changed: ";
+            context.add(
+                    Cause.error(ProblemCode.WEBHOOK_AUTHORITY, WEBHOOK, text + error)
+                            .fix(
+                                    "let the controller write the caBundle with the chart's RBAC roles, or delete unused webhooks"));
+        });
     }
 
-    private static void checkGaps(CheckContext context) {
-        OnDemandState state = context.snapshot.onDemand();
-        List<String> denied = state.gaps().stream()
+    private static void checkGaps(CheckContext context, List<DataGap> gaps) {
+        String denied = gaps.stream()
                 .map(DataGap::permission)
                 .filter(permission -> !permission.isEmpty())
-                .toList();
+                .collect(Collectors.joining("; "));
         if (!denied.isEmpty()) {
-            context.add(Cause.warning(
-                    ProblemCode.RIGHTS,
-                    ObjectName.CLUSTER,
-                    "The status is incomplete because the controller lacks RBAC permissions: "
-                            + String.join("; ", denied),
-                    "install the RBAC roles of this version with `helm upgrade` or `kubectl apply -k deploy`"));
+            String text = "The status is incomplete because the controller lacks RBAC permissions: " + denied;
+            context.add(Cause.warning(ProblemCode.RIGHTS, ObjectName.CLUSTER, text)
+                    .fix("install the RBAC roles of this version with `helm upgrade` or `kubectl apply -k deploy`"));
         }
-        if (state.gaps().contains(new DataGap(DataGap.Topic.ANNOUNCEMENTS, ""))
-                && context.hasPersisted(ProblemCode.STATUS_UNKNOWN)) {
-            context.add(Cause.warning(
-                    ProblemCode.STATUS_UNKNOWN,
-                    ObjectName.CLUSTER,
-                    "Announcements are unknown because the controller has not finished listing the Service statuses",
-                    "try again. If the problem persists, check the API server and the CRDs: "
-                            + context.kubectl("get servicel2statuses,servicebgpstatuses")));
+        DataGap loading = new DataGap(DataGap.Topic.ANNOUNCEMENTS, "");
+        if (gaps.contains(loading) && context.hasPersisted(loading)) {
+            String text = "Announcements are unknown because the controller has not finished listing Service statuses";
+            String command = context.kubectl("get servicel2statuses,servicebgpstatuses");
+            context.add(Cause.warning(ProblemCode.STATUS_UNKNOWN, ObjectName.CLUSTER, text)
+                    .fix("try again. If the problem persists, check the API server and the CRDs: " + command));
         }
     }
 
-    private static void checkPodSecurity(CheckContext context) {
-        Installation installation = context.snapshot.installation();
+    private static void checkPodSecurity(CheckContext context, Installation installation) {
+        String namespace = installation.namespace();
         String level = installation.namespaceLabels().getOrDefault(POD_SECURITY_LABEL, "privileged");
         if (!level.equals("privileged")) {
-            context.add(Cause.error(
-                            ProblemCode.POD_SECURITY,
-                            new ObjectName("Namespace", installation.namespace()),
-                            "New speaker Pods cannot start: namespace " + installation.namespace() + " has the label "
-                                    + POD_SECURITY_LABEL + "=" + level
-                                    + ", but speakers need the host network and NET_RAW",
-                            "`kubectl label namespace " + installation.namespace() + " --overwrite "
-                                    + POD_SECURITY_LABEL + "=privileged`")
+            String text = "New speaker Pods cannot start: namespace " + namespace + " has the label "
+                    + POD_SECURITY_LABEL + "=" + level + ", but speakers need the host network and NET_RAW";
+            context.add(Cause.error(ProblemCode.POD_SECURITY, new ObjectName("Namespace", namespace), text)
+                    .fix("`kubectl label namespace " + namespace + " --overwrite " + POD_SECURITY_LABEL
+                            + "=privileged`")
                     .withValue(level));
         }
     }
 
-    private static void checkVersions(CheckContext context) {
-        ClusterSnapshot snapshot = context.snapshot;
-        if (!snapshot.speakers().values().stream()
-                .allMatch(speaker -> snapshot.hasElapsed(speaker.since(), ROLLOUT_WINDOW))) {
-            return;
-        }
+    private static void checkVersions(CheckContext context, ClusterSnapshot snapshot) {
         String own = snapshot.installation().version();
-        Map<String, List<String>> others = new TreeMap<>();
-        context.nodes.runningReports().forEach((node, report) -> {
-            if (!report.version().isEmpty() && !report.version().equals(own)) {
-                others.computeIfAbsent(report.version(), _ -> new ArrayList<>()).add(node);
-            }
-        });
-        if (!others.isEmpty()) {
-            context.add(Cause.warning(
-                    ProblemCode.VERSIONS,
-                    ObjectName.CLUSTER,
-                    "The controller has version " + own + ", but speakers have "
-                            + others.entrySet().stream()
-                                    .map(entry -> entry.getKey() + " on " + Phrases.and(entry.getValue()))
-                                    .collect(Collectors.joining("; ")),
-                    "finish the upgrade. With updateStrategy OnDelete, delete the old Pods: "
-                            + context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide")));
+        StringJoiner others = new StringJoiner("; ");
+        context.nodes
+                .groupRunningBy(SpeakerReport::version, own)
+                .forEach((version, nodes) -> others.add(version + " on " + Phrases.and(nodes)));
+        boolean isRolledOut = snapshot.speakers().values().stream()
+                .allMatch(speaker -> snapshot.hasElapsed(speaker.since(), ROLLOUT_WINDOW));
+        if (others.length() > 0 && isRolledOut) {
+            String text = "The controller has version " + own + ", but speakers have " + others;
+            String command = context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide");
+            context.add(Cause.warning(ProblemCode.VERSIONS, ObjectName.CLUSTER, text)
+                    .fix("finish the upgrade. With updateStrategy OnDelete, delete the old Pods: " + command));
         }
     }
 }

@@ -10,7 +10,6 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
-import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.election.Decision;
@@ -25,12 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the election for a Service, and names the object and value at fault if no node is eligible. Not thread-safe. */
 final class Layer2Causes {
+    /** The causes that follow from the configuration alone, without endpoints or statuses. */
+    static final Set<ProblemCode> CONFIGURATION_CODES =
+            Set.of(ProblemCode.NO_NODE, ProblemCode.EXCLUDED, ProblemCode.NO_INTERFACE);
+
     /** The inputs that decide whether any node is eligible. They are equal for thousands of Services. */
     private record Inputs(
             String pool,
@@ -38,7 +40,11 @@ final class Layer2Causes {
             boolean isLocal,
             boolean sharesIp,
             @Nullable Endpoints endpoints,
-            List<String> nodeAddresses) {}
+            List<String> nodeAddresses) {
+        String names() {
+            return Phrases.l2Advertisements(advertisements);
+        }
+    }
 
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
@@ -63,66 +69,49 @@ final class Layer2Causes {
                 service.sharesIp(),
                 snapshot.endpoints().get(service.key()),
                 service.addresses().stream().filter(nodeAddresses::contains).toList());
-        return known.computeIfAbsent(
-                inputs,
-                _ -> context.election.decideAlone(service) instanceof Decision.Nobody outcome
-                        ? explain(service, inputs, outcome)
-                        : Optional.empty());
+        return known.computeIfAbsent(inputs, _ -> explain(context.election.decideAlone(service), inputs));
     }
 
-    private Optional<Cause> explain(ServiceInfo service, Inputs inputs, Decision.Nobody outcome) {
-        ObjectName pool = ObjectName.pool(inputs.pool);
+    private Optional<Cause> explain(Decision decision, Inputs inputs) {
+        if (!(decision instanceof Decision.Nobody outcome)) {
+            return Optional.empty();
+        }
         return switch (outcome.reason()) {
             case NO_ENDPOINTS -> Optional.empty();
+            case NO_MATCHING_ADVERTISEMENT -> ConfigurationChecks.noAdvertisement(snapshot, inputs.pool);
+            case NO_CANDIDATE -> noCandidate(inputs, outcome.excluded());
             case IP_NOT_ALLOWED ->
-                Optional.of(Cause.error(
-                                ProblemCode.NO_ELIGIBLE_NODE,
-                                ObjectName.CLUSTER,
-                                "no IPAddressPool contains the IP",
-                                "add the IP to a pool")
-                        .groupedBy("no-pool"));
-            case NO_MATCHING_ADVERTISEMENT ->
-                snapshot.onDemand().knows(DataGap.Topic.BGP)
-                        ? Optional.of(ConfigurationChecks.noAdvertisement(snapshot, inputs.pool))
-                        : Optional.empty();
-            case SHARED_IP_WITH_SERVICE_SELECTOR ->
-                Optional.of(Cause.error(
-                                ProblemCode.NO_ELIGIBLE_NODE,
-                                pool,
-                                "metallb.io/allow-shared-ip cannot be combined with the serviceSelectors of "
-                                        + names(inputs.advertisements),
-                                "remove spec.serviceSelectors, or give the Service its own IP")
+                Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, "no IPAddressPool contains the IP")
+                        .fix("add the IP to a pool"));
+            case SHARED_IP_WITH_SERVICE_SELECTOR -> {
+                String text = "a shared IP cannot be announced with the serviceSelectors of " + inputs.names();
+                yield Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, ObjectName.pool(inputs.pool), text)
+                        .fix("remove spec.serviceSelectors, or give the Service its own IP")
                         .groupedBy(inputs.pool + "/shared-ip"));
-            case NO_CANDIDATE -> noCandidate(service, inputs, outcome.excluded());
+            }
         };
     }
 
-    private Optional<Cause> noCandidate(ServiceInfo service, Inputs inputs, List<Decision.Excluded> excluded) {
-        Set<String> selected = new TreeSet<>();
-        for (NodeInfo node : snapshot.nodes().values()) {
-            if (inputs.advertisements.stream()
-                    .anyMatch(advertisement ->
-                            advertisement.selectsNode(node.view().labels()))) {
-                selected.add(node.name());
-            }
-        }
+    private Optional<Cause> noCandidate(Inputs inputs, List<Decision.Excluded> excluded) {
+        List<List<LabelSelector>> selectors = inputs.advertisements.stream()
+                .map(L2Advertisement::nodeSelectors)
+                .toList();
+        Set<String> selected = snapshot.nodes().values().stream()
+                .filter(node -> node.matchesAny(selectors))
+                .map(NodeInfo::name)
+                .collect(Collectors.toSet());
         if (selected.isEmpty()) {
-            return Optional.of(noNode(
-                    inputs.pool,
-                    names(inputs.advertisements),
-                    inputs.advertisements.stream()
-                            .flatMap(advertisement -> advertisement.nodeSelectors().stream())
-                            .toList()));
+            return Optional.of(noNode(inputs.pool, inputs.names(), selectors));
         }
         // Only the nodes on which the user expects the announcement explain the fault.
         Set<String> expected = inputs.isLocal && inputs.endpoints != null ? inputs.endpoints.servingNodes() : selected;
         TreeMap<Exclusion, List<String>> byRule = new TreeMap<>();
         for (Decision.Excluded group : excluded) {
-            group.nodes().stream()
-                    .filter(expected::contains)
-                    .forEach(node -> byRule.computeIfAbsent(group.rule(), _ -> new ArrayList<>())
-                            .add(node));
+            byRule.put(
+                    group.rule(),
+                    group.nodes().stream().filter(expected::contains).toList());
         }
+        byRule.values().removeIf(List::isEmpty);
         for (String node : byRule.getOrDefault(Exclusion.NO_LIVE_SPEAKER, List.of())) {
             NodeHealth.State state = context.nodes.state(node);
             boolean isBetweenPods =
@@ -135,35 +124,28 @@ final class Layer2Causes {
         if (last == Exclusion.NO_INTERFACE) {
             return Optional.of(noInterface(inputs, byRule.lastEntry().getValue()));
         }
-        if (service.isLocal() && inputs.endpoints != null) {
+        if (inputs.isLocal && inputs.endpoints != null) {
             return Optional.of(noLocalEndpoint(byRule, inputs));
         }
-        return Optional.of(Cause.error(
-                last == Exclusion.EXCLUDED_BY_LABEL ? ProblemCode.EXCLUDED : ProblemCode.NO_ELIGIBLE_NODE,
-                ObjectName.pool(inputs.pool),
-                "no node of " + names(inputs.advertisements) + " is eligible: " + describe(byRule, inputs),
-                remedy(last)));
+        ProblemCode code = last == Exclusion.EXCLUDED_BY_LABEL ? ProblemCode.EXCLUDED : ProblemCode.NO_ELIGIBLE_NODE;
+        String text = "no node of " + inputs.names() + " is eligible: " + describe(byRule, inputs);
+        return Optional.of(Cause.error(code, ObjectName.pool(inputs.pool), text).fix(remedy(last)));
     }
 
     private Cause noLocalEndpoint(TreeMap<Exclusion, List<String>> byRule, Inputs inputs) {
-        List<String> nodes =
-                byRule.values().stream().flatMap(List::stream).sorted().toList();
-        String where = nodes.isEmpty()
-                ? "no ready endpoint is on a known node"
-                : nodes.size() == 1
-                        ? "the only node with a ready Pod is " + nodes.getFirst() + ", which "
-                                + predicate(byRule.firstKey(), nodes, inputs)
-                        : "no node with a ready Pod is eligible: " + describe(byRule, inputs);
-        return Cause.error(
-                        ProblemCode.NO_LOCAL_ENDPOINT,
-                        nodes.size() == 1 ? ObjectName.node(nodes.getFirst()) : ObjectName.CLUSTER,
-                        "externalTrafficPolicy is Local and " + where,
-                        "run a Pod on another node" + (byRule.isEmpty() ? "" : ", or " + remedy(byRule.lastKey())))
+        List<String> nodes = byRule.values().stream().flatMap(List::stream).toList();
+        String where = switch (nodes.size()) {
+            case 0 -> "no ready endpoint is on a known node";
+            case 1 ->
+                "the only node with a ready Pod is " + nodes.getFirst() + ", which "
+                        + predicate(byRule.firstKey(), nodes, inputs);
+            default -> "no node with a ready Pod is eligible: " + describe(byRule, inputs);
+        };
+        ObjectName about = nodes.size() == 1 ? ObjectName.node(nodes.getFirst()) : ObjectName.CLUSTER;
+        return Cause.error(ProblemCode.NO_LOCAL_ENDPOINT, about, "externalTrafficPolicy is Local and " + where)
+                .fix("run a Pod on another node" + (byRule.isEmpty() ? "" : ", or " + remedy(byRule.lastKey())))
                 .withValue(String.join(",", nodes))
-                .groupedBy(byRule.keySet().stream()
-                        .map(Exclusion::name)
-                        .collect(Collectors.joining("+"))
-                        .toLowerCase(Locale.ROOT));
+                .groupedBy(byRule.isEmpty() ? "" : byRule.lastKey().name().toLowerCase(Locale.ROOT));
     }
 
     private Cause noInterface(Inputs inputs, List<String> nodes) {
@@ -188,41 +170,29 @@ final class Layer2Causes {
                 .limit(3)
                 .map(entry -> Phrases.and(entry.getValue(), "has ", "have ") + entry.getKey())
                 .collect(Collectors.joining("; ", " (", ")"));
-        String objects = names(inputs.advertisements);
         if (allowed.isEmpty()) {
-            return Cause.error(
-                    ProblemCode.NO_INTERFACE,
-                    ObjectName.pool(inputs.pool),
-                    "no eligible node has a usable interface" + actual,
-                    "check the nodes' network links");
+            String text = "no eligible node has a usable interface" + actual;
+            return Cause.error(ProblemCode.NO_INTERFACE, ObjectName.pool(inputs.pool), text)
+                    .fix("check the nodes' network links");
         }
-        String text = objects + (inputs.advertisements.size() == 1 ? " allows" : " allow") + " only interface"
-                + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed)
-                + (exists
-                        ? ", which no eligible node can use"
-                        : nodes.size() == snapshot.nodes().size()
-                                ? ", which no node has"
-                                : ", which no eligible node has")
-                + actual;
-        return Cause.error(
-                        ProblemCode.NO_INTERFACE,
-                        new ObjectName(
-                                "L2Advertisement",
-                                inputs.advertisements.getFirst().name()),
-                        text,
-                        (exists ? "restore the link, or " : "") + "change spec.interfaces of " + objects)
+        String which = !exists && nodes.size() == snapshot.nodes().size() ? "no node" : "no eligible node";
+        String text = inputs.names() + (inputs.advertisements.size() == 1 ? " allows" : " allow") + " only interface"
+                + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
+                + (exists ? " can use" : " has") + actual;
+        String name = inputs.advertisements.getFirst().name();
+        return Cause.error(ProblemCode.NO_INTERFACE, new ObjectName("L2Advertisement", name), text)
+                .fix((exists ? "restore the link, or " : "") + "change spec.interfaces of " + inputs.names())
                 .withValue(String.join(",", allowed));
     }
 
-    /** @param advertisements their kind and names, for the message */
-    static Cause noNode(String pool, String advertisements, List<LabelSelector> selectors) {
-        String value =
-                selectors.stream().map(LabelSelector::toString).distinct().collect(Collectors.joining(" or "));
-        return Cause.error(
-                        ProblemCode.NO_NODE,
-                        ObjectName.pool(pool),
-                        "no node matches the nodeSelectors of " + advertisements + " (" + value + ")",
-                        "change spec.nodeSelectors, or label a node: `kubectl get nodes --show-labels`")
+    static Cause noNode(String pool, String advertisements, List<List<LabelSelector>> selectors) {
+        String value = selectors.stream()
+                .flatMap(List::stream)
+                .map(LabelSelector::toString)
+                .collect(Collectors.joining(" or "));
+        String text = "no node matches the nodeSelectors of " + advertisements + " (" + value + ")";
+        return Cause.error(ProblemCode.NO_NODE, ObjectName.pool(pool), text)
+                .fix("change spec.nodeSelectors, or label a node: `kubectl get nodes --show-labels`")
                 .withValue(value);
     }
 
@@ -243,7 +213,7 @@ final class Layer2Causes {
                         : has + "no live speaker";
             case EXCLUDED_BY_LABEL -> has + "the label " + NodeView.EXCLUDE_LABEL;
             case NETWORK_UNAVAILABLE -> has + "the condition NetworkUnavailable";
-            case NOT_SELECTED -> is + "not selected by " + names(inputs.advertisements);
+            case NOT_SELECTED -> is + "not selected by " + inputs.names();
             default -> is + "excluded (" + rule + ")";
         };
     }
@@ -255,11 +225,5 @@ final class Layer2Causes {
             case NETWORK_UNAVAILABLE -> "repair the node's network plugin";
             default -> rule.remedy().isEmpty() ? "change spec.nodeSelectors of the L2Advertisement" : rule.remedy();
         };
-    }
-
-    private static String names(List<L2Advertisement> advertisements) {
-        return Phrases.objects(
-                "L2Advertisement",
-                advertisements.stream().map(L2Advertisement::name).toList());
     }
 }

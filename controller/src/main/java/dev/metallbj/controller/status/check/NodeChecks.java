@@ -1,7 +1,7 @@
 package dev.metallbj.controller.status.check;
 
 import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.status.model.NodeHealth;
+import dev.metallbj.controller.status.model.NodeHealth.State;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
@@ -14,12 +14,10 @@ import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,9 +29,6 @@ final class NodeChecks {
     /** Allows for clock skew between the reporting node and the nodes that took over. */
     private static final Duration FAILOVER_WINDOW = Duration.ofSeconds(10);
 
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
     private NodeChecks() {}
 
     static void run(CheckContext context) {
@@ -41,9 +36,9 @@ final class NodeChecks {
         if (!snapshot.knowsElectionInputs()) {
             return;
         }
-        boolean hasAdvertisements = !snapshot.config().advertisements().isEmpty()
-                || !snapshot.onDemand().bgp().advertisements().isEmpty();
-        if (snapshot.speakers().isEmpty() && hasAdvertisements && context.hasPersisted(ProblemCode.NO_SPEAKERS)) {
+        boolean isUsed = !snapshot.config().advertisements().isEmpty()
+                || !snapshot.bgp().advertisements().isEmpty();
+        if (snapshot.speakers().isEmpty() && isUsed && context.hasPersisted(ProblemCode.NO_SPEAKERS)) {
             context.add(noSpeakers(context));
         }
         List<String> withoutPod = new ArrayList<>();
@@ -55,109 +50,85 @@ final class NodeChecks {
                 withoutPod.add(node.name());
             }
         }
-        snapshot.onDemand()
-                .polled()
-                .daemonSet()
-                .filter(set ->
-                        set.current() < set.desired() && !withoutPod.isEmpty() && context.hasPersisted(withoutPod))
-                .ifPresent(set -> context.add(Cause.error(
-                        ProblemCode.SPEAKER_MISSING,
-                        new ObjectName("DaemonSet", set.name()),
-                        "DaemonSet " + set.name() + " has " + set.current() + " of " + set.desired() + " speaker Pods; "
-                                + Phrases.and(withoutPod, "has", "have") + " none",
-                        "check its Events: " + context.kubectl("describe daemonset " + set.name()))));
+        snapshot.onDemand().polled().daemonSet().ifPresent(set -> {
+            if (set.current() < set.desired() && !withoutPod.isEmpty() && context.hasPersisted(withoutPod)) {
+                String text = "DaemonSet " + set.name() + " has " + set.current() + " of " + set.desired()
+                        + " speaker Pods; " + Phrases.and(withoutPod, "has", "have") + " none";
+                context.add(Cause.error(ProblemCode.SPEAKER_MISSING, new ObjectName("DaemonSet", set.name()), text)
+                        .fix("check its Events: " + context.kubectl("describe daemonset " + set.name())));
+            }
+        });
     }
 
     static Cause noSpeakers(CheckContext context) {
-        return Cause.error(
-                ProblemCode.NO_SPEAKERS,
-                ObjectName.CLUSTER,
-                "no node has a speaker Pod",
-                "check the DaemonSet's Events: "
-                        + context.kubectl("describe daemonset -l app.kubernetes.io/component=speaker"));
+        String command = context.kubectl("describe daemonset -l app.kubernetes.io/component=speaker");
+        return Cause.error(ProblemCode.NO_SPEAKERS, "no node has a speaker Pod")
+                .fix("check the DaemonSet's Events: " + command);
     }
 
     private static boolean hasImage(CheckContext context, NodeInfo node) {
         ImageProcessors image = context.snapshot.installation().architectures();
-        Optional<String> missing = image.missing(node.view().labels());
-        missing.ifPresent(architecture -> context.add(Cause.warning(
-                        ProblemCode.NO_IMAGE,
-                        ObjectName.node(node.name()),
-                        "Node " + node.name() + " has no speaker: " + image.cause(architecture),
-                        image.remedy(architecture))
-                .withValue(architecture)));
+        Optional<String> missing = image.missing(node.labels());
+        missing.ifPresent(architecture -> {
+            String text = "Node " + node.name() + " has no speaker: " + image.cause(architecture);
+            context.add(Cause.warning(ProblemCode.NO_IMAGE, ObjectName.node(node.name()), text)
+                    .fix(image.remedy(architecture))
+                    .withValue(architecture));
+        });
         return missing.isEmpty();
     }
 
     private static void checkNode(CheckContext context, NodeInfo node, SpeakerInfo speaker) {
-        NodeHealth.State state = context.nodes.state(node.name());
-        ObjectName about = ObjectName.node(node.name());
+        State state = context.nodes.state(node.name());
         SpeakerReport report = context.snapshot.reports().get(node.name());
-        if (state == NodeHealth.State.DOWN || !node.isReady()) {
+        boolean hasReported = report != null && !report.version().isEmpty();
+        String pod = "Speaker Pod " + speaker.pod() + " on node " + node.name();
+        String logs = context.kubectl("logs " + speaker.pod());
+        if (state == State.DOWN || !node.isReady()) {
             // A node that was drained first is down for planned maintenance.
             if (!node.view().unschedulable()) {
-                addNodeDown(context, node, state);
+                addNodeDown(context, node.name(), state);
             }
-        } else if (state == NodeHealth.State.SPEAKER_FAILED) {
-            context.add(Cause.error(
-                            ProblemCode.SPEAKER_NOT_READY,
-                            about,
-                            "Speaker Pod " + speaker.pod() + " on node " + node.name() + " has not been ready since "
-                                    + speaker.since()
-                                    + (speaker.waitingReason().isEmpty() ? "" : ": " + speaker.waitingReason()),
-                            "check " + context.kubectl("describe pod " + speaker.pod()) + " and "
-                                    + context.kubectl("logs " + speaker.pod()))
-                    .withValue(speaker.waitingReason()));
-        } else if (state == NodeHealth.State.RUNNING
-                && (report == null || report.version().isEmpty())
+        } else if (state == State.SPEAKER_FAILED) {
+            String reason = speaker.waitingReason();
+            String text =
+                    pod + " has not been ready since " + speaker.since() + (reason.isEmpty() ? "" : ": " + reason);
+            context.add(Cause.error(ProblemCode.SPEAKER_NOT_READY, ObjectName.node(node.name()), text)
+                    .fix("check " + context.kubectl("describe pod " + speaker.pod()) + " and " + logs)
+                    .withValue(reason));
+        } else if (state == State.RUNNING
+                && !hasReported
                 && context.snapshot.hasElapsed(speaker.since(), REPORT_TIMEOUT)) {
-            context.add(Cause.warning(
-                    ProblemCode.NO_REPORT,
-                    about,
-                    "Speaker Pod " + speaker.pod() + " is ready but has not reported the status of node " + node.name(),
-                    "upgrade the speaker and its RBAC roles, and check its log for API errors: "
-                            + context.kubectl("logs " + speaker.pod())));
+            String text = pod + " is ready but has not reported its node's status";
+            context.add(Cause.warning(ProblemCode.NO_REPORT, ObjectName.node(node.name()), text)
+                    .fix("upgrade the speaker and its RBAC roles, and check its log for API errors: " + logs));
         }
     }
 
-    private static void addNodeDown(CheckContext context, NodeInfo node, NodeHealth.State state) {
-        String name = node.name();
-        List<String> reporters = context.nodes.reportedDeadBy(name);
-        Instant earliest = context.nodes
-                .deadSince(name)
-                .map(since -> since.minus(FAILOVER_WINDOW))
-                .orElse(Instant.MAX);
+    private static void addNodeDown(CheckContext context, String node, State state) {
+        List<String> reporters = context.nodes.reportedDeadBy(node);
+        Instant earliest = context.nodes.deadSince(node).orElse(Instant.MAX).minus(FAILOVER_WINDOW);
         Map<String, Instant> failovers = new HashMap<>();
         for (EventInfo event : context.snapshot.onDemand().events()) {
-            if (event.time().isAfter(earliest)
-                    && event.move()
-                            .filter(move ->
-                                    move.from().equals(name) && move.cause().equals("failover"))
-                            .isPresent()) {
+            if (event.time().isAfter(earliest) && event.isFailoverFrom(node)) {
                 failovers.put(event.object(), event.time());
             }
         }
-        StringBuilder text =
-                new StringBuilder("Node " + name + (state == NodeHealth.State.DOWN ? " is down" : " is NotReady"));
+        String text = "Node " + node + (state != State.DOWN ? " is NotReady" : " is down");
         if (!failovers.isEmpty()) {
             long ips = context.snapshot.services().stream()
-                    .filter(service -> failovers.containsKey(service.key().toString()))
+                    .filter(service -> failovers.containsKey(service.name()))
                     .flatMap(service -> service.addresses().stream())
                     .distinct()
                     .count();
-            text.append("; " + Phrases.count(ips, "IP") + " failed over at "
-                    + TIME.format(Collections.min(failovers.values())));
+            Instant first = Collections.min(failovers.values());
+            text += "; " + Phrases.count(ips, "IP") + " failed over at %tT UTC".formatted(first.atZone(ZoneOffset.UTC));
         }
-        if (!reporters.isEmpty()) {
-            text.append(". " + context.nodes.describeUnreachable(name, reporters));
-        } else if (state == NodeHealth.State.DOWN) {
-            text.append(" (NotReady)");
+        if (state == State.DOWN) {
+            text += reporters.isEmpty() ? " (NotReady)" : ". " + context.nodes.describeUnreachable(node, reporters);
         }
-        Cause cause = Cause.warning(
-                ProblemCode.NODE_DOWN,
-                ObjectName.node(name),
-                text.toString(),
-                "check the node, its network link and its speaker: `kubectl describe node " + name + "`");
+        Cause cause = Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
+                .fix("check the node, its network link and its speaker: `kubectl describe node " + node + "`");
         context.add(cause);
         failovers.keySet().forEach(service -> context.addFor(service, cause));
     }

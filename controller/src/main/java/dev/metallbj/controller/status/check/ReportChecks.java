@@ -45,15 +45,11 @@ final class ReportChecks {
     private final CheckContext context;
     private final Map<String, List<String>> servicesByIp = new HashMap<>();
 
-    private ReportChecks(CheckContext context) {
+    ReportChecks(CheckContext context) {
         this.context = context;
     }
 
-    static void run(CheckContext context) {
-        new ReportChecks(context).run();
-    }
-
-    private void run() {
+    void run() {
         // By kind, subject and reporting node.
         Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
         context.snapshot.reports().forEach((node, report) -> {
@@ -72,16 +68,10 @@ final class ReportChecks {
                 NodeProblem first = byNode.firstEntry().getValue();
                 String id =
                         isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
-                context.addFor(
-                        subject,
-                        new Cause(
-                                id,
-                                code,
-                                first.isError() ? Level.ERROR : Level.WARNING,
-                                about(code, subject, byNode.keySet()),
-                                subject,
-                                text(code, first, byNode.keySet()),
-                                first.remedy()));
+                Level level = first.isError() ? Level.ERROR : Level.WARNING;
+                ObjectName about = about(code, subject, byNode.keySet());
+                String text = text(code, first, byNode.keySet());
+                context.addFor(subject, new Cause(id, code, level, about, subject, text, first.remedy()));
             });
         });
     }

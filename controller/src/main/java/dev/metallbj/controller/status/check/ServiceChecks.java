@@ -19,14 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Determines the state of each Service, and the reason if it is pending or not announced. */
 final class ServiceChecks {
-    /** Without the on-demand watches, only these causes are certain. */
-    private static final Set<ProblemCode> CONFIGURATION_CODES =
-            Set.of(ProblemCode.NO_NODE, ProblemCode.EXCLUDED, ProblemCode.NO_INTERFACE);
-
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
     private final boolean knowsAnnouncements;
@@ -71,7 +66,7 @@ final class ServiceChecks {
                 reason = Optional.empty();
                 BgpChecks.sessionsDown(context, service).forEach(cause -> causes.add(cause.withLevel(Level.WARNING)));
             } else {
-                reason = whyNotAnnounced(service, causes);
+                reason = whyNotAnnounced(service);
                 state = reason.isPresent() ? State.SILENT : State.UNKNOWN;
             }
             allocation.ifPresent(cause -> causes.add(cause.withLevel(Level.WARNING)));
@@ -98,12 +93,12 @@ final class ServiceChecks {
     }
 
     /** Returns empty if the reason cannot be known, or if the gap is probably part of a move or a speaker restart. */
-    private Optional<Cause> whyNotAnnounced(ServiceInfo service, List<Cause> reported) {
+    private Optional<Cause> whyNotAnnounced(ServiceInfo service) {
         if (!snapshot.knowsElectionInputs()) {
             return Optional.empty();
         }
         if (!snapshot.onDemand().isWatched()) {
-            return layer2.find(service).filter(cause -> CONFIGURATION_CODES.contains(cause.code()));
+            return layer2.find(service).filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()));
         }
         if (!knowsAnnouncements) {
             return Optional.empty();
@@ -111,19 +106,15 @@ final class ServiceChecks {
         Endpoints endpoints = snapshot.endpoints().get(service.key());
         if (endpoints != null && !endpoints.anyServing()) {
             return Optional.of(
-                    Cause.warning(
-                            ProblemCode.NO_ENDPOINTS,
-                            ObjectName.CLUSTER,
-                            "no ready endpoints",
-                            "start Pods that match the Service's selector, and check that they are ready: `kubectl get endpointslices -A`"));
+                    Cause.warning(ProblemCode.NO_ENDPOINTS, ObjectName.CLUSTER, "no ready endpoints")
+                            .fix(
+                                    "start Pods that match the selector, and check their readiness: `kubectl get endpointslices -A`"));
         }
         if (context.bgp.isOnlyProtocol(service)) {
             return BgpChecks.whyNotAdvertised(context, service);
         }
         return layer2.find(service)
-                .or(() -> reported.stream()
-                        .filter(cause -> cause.code() == ProblemCode.ADDRESS_CONFLICT)
-                        .findFirst())
+                .or(() -> context.reported(service, ProblemCode.ADDRESS_CONFLICT))
                 .or(() -> speakerIsSilent(service));
     }
 
@@ -144,10 +135,8 @@ final class ServiceChecks {
                 || !snapshot.hasElapsed(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
-        return Optional.of(Cause.error(
-                ProblemCode.NOT_ANNOUNCED,
-                ObjectName.node(node),
-                "node " + node + " wins the election, but its speaker reports no announcement",
-                "check the Service's Events and the speaker's log: " + context.kubectl("logs " + speaker.pod())));
+        String text = "node " + node + " wins the election, but its speaker reports no announcement";
+        return Optional.of(Cause.error(ProblemCode.NOT_ANNOUNCED, ObjectName.node(node), text)
+                .fix("check the Service's Events and the speaker's log: " + context.kubectl("logs " + speaker.pod())));
     }
 }

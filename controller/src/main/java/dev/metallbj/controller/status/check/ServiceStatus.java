@@ -2,6 +2,7 @@ package dev.metallbj.controller.status.check;
 
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
@@ -55,6 +56,10 @@ public record ServiceStatus(
             level = level.worse(cause.level());
         }
         return level;
+    }
+
+    public boolean has(Problem problem) {
+        return causes.stream().anyMatch(cause -> cause.id().equals(problem.id()));
     }
 
     /** Returns the node that announces the Service in layer 2 mode, or an empty string. */

@@ -89,15 +89,9 @@ public final class InstallationPoller implements AutoCloseable {
     }
 
     private Optional<DaemonSetInfo> daemonSet() {
-        return client
-                .resources(DaemonSetObject.class)
-                .inNamespace(namespace)
-                .withLabelSelector("app.kubernetes.io/component=speaker")
-                .list()
-                .getItems()
-                .stream()
-                .findFirst()
-                .map(DaemonSetObject::info);
+        var daemonSets = client.resources(DaemonSetObject.class).inNamespace(namespace);
+        var speakers = daemonSets.withLabelSelector("app.kubernetes.io/component=speaker");
+        return speakers.list().getItems().stream().findFirst().map(DaemonSetObject::info);
     }
 
     private Map<String, String> otherControllers() {

@@ -8,7 +8,6 @@ import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.BgpState.Session;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.DataGap.Topic;
-import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.crd.ConfigurationState;
@@ -32,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,7 +64,6 @@ public final class OnDemandWatches implements AutoCloseable {
     private final ObjectIndex<BGPAdvertisement, BGPAdvertisement> advertisements = new ObjectIndex<>(object -> object);
     private final ObjectIndex<BGPSessionState, Optional<Session>> sessions =
             new ObjectIndex<>(OnDemandWatches::session);
-    private final ObjectIndex<EventObject, EventInfo> rejections = new ObjectIndex<>(EventObject::info);
     private final EventHistory events = new EventHistory();
     private final ResourceFeed<?> routeFeed;
 
@@ -85,10 +82,6 @@ public final class OnDemandWatches implements AutoCloseable {
         watch(Selection.in(namespace, BGPSessionState.class), sessions, Topic.BGP);
         routeFeed = watch(Selection.in(namespace, RouteObject.class), routes, Topic.BGP);
         watch(Selection.in(namespace, AnnouncementObject.class), announcements, Topic.ANNOUNCEMENTS);
-        watch(
-                Selection.everywhere(EventObject.class).where("reason", "StatusUpdateRejected"),
-                rejections,
-                Topic.EVENTS);
         watch(Selection.everywhere(EventObject.class).where("source", "metallb-speaker"), events, Topic.EVENTS);
         thread.execute(listed::countDown);
     }
@@ -139,13 +132,7 @@ public final class OnDemandWatches implements AutoCloseable {
                         .collect(Collectors.groupingBy(Session::node)),
                 routes.all(),
                 routes.lastPut());
-        Map<String, EventInfo> rejected = new HashMap<>();
-        rejections
-                .all()
-                .values()
-                .forEach(event ->
-                        rejected.merge(event.object(), event, (a, b) -> a.time().isAfter(b.time()) ? a : b));
-        return new OnDemandState(true, announcements.all(), bgp, events.all(), rejected, poller.latest(), gaps);
+        return new OnDemandState(true, announcements.all(), bgp, events.all(), poller.latest(), gaps);
     }
 
     private List<DataGap> gaps() {

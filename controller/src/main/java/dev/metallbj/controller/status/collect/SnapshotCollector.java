@@ -12,6 +12,7 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
 import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
@@ -19,7 +20,6 @@ import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.election.NodeReach;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.runtime.kubernetes.Times;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServicePort;
@@ -27,8 +27,6 @@ import dev.metallbj.runtime.report.ConfigurationReport.Component;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.NodeReport;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +51,7 @@ public final class SnapshotCollector {
     /** Returns a number that stays the same until a cache changes. */
     public long version() {
         return serviceChanges.get()
+                + caches.services().rejectedWrites().size()
                 + caches.pools().changes()
                 + caches.nodes().changes()
                 + caches.speakers().changes()
@@ -196,11 +195,11 @@ public final class SnapshotCollector {
     private List<ServiceInfo> services(Config config) {
         // Thousands of Services have the same ports, and share one list.
         Map<List<ServicePort>, List<String>> ports = new HashMap<>();
+        Map<ServiceKey, String> rejections = caches.services().rejectedWrites();
         return caches.services().services().stream()
                 .filter(this::isManaged)
-                .map(service -> service(
-                        service, config, ports.computeIfAbsent(service.getSpec().ports(), SnapshotCollector::format)))
-                .sorted(Comparator.comparing(ServiceInfo::key))
+                .map(service -> service(service, config, ports, rejections))
+                .sorted(ServiceInfo.ORDER)
                 .toList();
     }
 
@@ -208,35 +207,36 @@ public final class SnapshotCollector {
         return ports.stream().map(port -> port.port() + "/" + port.protocol()).toList();
     }
 
-    private static ServiceInfo service(Service service, Config config, List<String> ports) {
-        List<String> addresses = new ArrayList<>(2);
-        for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
-            if (!entry.ip().isEmpty()) {
-                addresses.add(entry.ip());
-            }
-        }
+    private static ServiceInfo service(
+            Service service,
+            Config config,
+            Map<List<ServicePort>, List<String>> ports,
+            Map<ServiceKey, String> rejections) {
+        ServiceKey key = new ServiceKey(service.namespace(), service.name());
+        List<String> addresses = service.getStatus().loadBalancer().ingress().stream()
+                .map(LoadBalancerIngress::ip)
+                .filter(ip -> !ip.isEmpty())
+                .toList();
         ServiceAnnotations annotations = ServiceAnnotations.of(service.annotations());
-        Optional<Pool> pool = addresses.isEmpty()
-                ? Optional.empty()
-                : IpAddress.tryParse(addresses.getFirst()).flatMap(config::poolOf);
+        Optional<IpAddress> ip = addresses.isEmpty() ? Optional.empty() : IpAddress.tryParse(addresses.getFirst());
+        String pool = ip.flatMap(first -> config.poolOf(first).map(Pool::name).or(annotations::allocatedFrom))
+                .orElse("");
+        Optional<Shortfall> condition = service.getStatus()
+                .assigned()
+                .filter(one -> !one.reason().equals("Assigned"))
+                .map(one -> new Shortfall(one.reason(), one.message(), annotations.addressPool()));
+        String rejection = rejections.get(key);
         return new ServiceInfo(
-                new ServiceKey(service.namespace(), service.name()),
+                key,
                 service.created(),
                 service.labels(),
-                List.copyOf(addresses),
-                pool.map(Pool::name).or(annotations::allocatedFrom).orElse(""),
-                ports,
+                addresses,
+                pool,
+                ports.computeIfAbsent(service.getSpec().ports(), SnapshotCollector::format),
                 service.home(),
                 service.getSpec().externalTrafficPolicy().equals("Local"),
                 !annotations.allowSharedIp().isEmpty(),
                 annotations.unknown(),
-                service.getStatus()
-                        .assigned()
-                        .filter(condition -> !condition.reason().equals("Assigned"))
-                        .map(condition -> new ServiceInfo.Shortfall(
-                                condition.reason(),
-                                condition.message(),
-                                Times.parse(condition.lastTransitionTime()),
-                                annotations.addressPool())));
+                rejection == null ? condition : Optional.of(new Shortfall(Shortfall.WRITE_REJECTED, rejection, "")));
     }
 }

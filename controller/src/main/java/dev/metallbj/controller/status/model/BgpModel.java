@@ -68,7 +68,7 @@ public final class BgpModel {
 
     public BgpModel(ClusterSnapshot snapshot, NodeHealth health) {
         this.snapshot = snapshot;
-        this.bgp = snapshot.onDemand().bgp();
+        this.bgp = snapshot.bgp();
         this.health = health;
         ignoresExcludeLabel = health.ignoresExcludeLabel();
         bgp.peers().keySet().forEach(peer -> byPeer.put(peer, new ArrayList<>()));
@@ -143,8 +143,7 @@ public final class BgpModel {
     /** Explains a node that is not among the {@link #sentRoutes}. */
     public Obstacle obstacle(ServiceInfo service, NodeInfo node) {
         List<Advertisement> selecting = advertisements(service).stream()
-                .filter(advertisement -> LabelSelector.anyOrNone(
-                        advertisement.nodeSelectors(), node.view().labels()))
+                .filter(advertisement -> LabelSelector.anyOrNone(advertisement.nodeSelectors(), node.labels()))
                 .toList();
         Endpoints endpoints = snapshot.endpoints().get(service.key());
         if (selecting.isEmpty()) {

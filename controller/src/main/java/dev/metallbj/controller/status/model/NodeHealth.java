@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which nodes are alive. Gossip detects a failure long before Kubernetes does, so the speakers' reports win. */
@@ -141,6 +143,14 @@ public final class NodeHealth {
     /** Returns the reports of the running speakers, sorted by node. */
     public Map<String, SpeakerReport> runningReports() {
         return runningReports;
+    }
+
+    /** Groups the running speakers by a field of their report. Omits those where it is empty or as expected. */
+    public Map<String, List<String>> groupRunningBy(Function<SpeakerReport, String> field, String expected) {
+        Map<String, List<String>> groups = runningReports.keySet().stream()
+                .collect(Collectors.groupingBy(field.compose(runningReports::get), TreeMap::new, Collectors.toList()));
+        groups.keySet().removeAll(List.of("", expected));
+        return groups;
     }
 
     Stream<SpeakerReport.Settings> settings() {

@@ -1,5 +1,8 @@
 package dev.metallbj.controller.status.problem;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 /**
  * One finding of a check. Findings with the same ID are merged into one {@link Problem}.
  *
@@ -15,14 +18,28 @@ public record Cause(
     }
 
     /** Creates an error that is identified by its code and its object. */
-    public static Cause error(ProblemCode code, ObjectName about, String text, String remedy) {
-        String id = about.name().isEmpty() ? code.toString() : code + "/" + about.name();
-        return new Cause(id, code, Level.ERROR, about, "", text, remedy);
+    public static Cause error(ProblemCode code, ObjectName about, String text) {
+        return new Cause("", code, Level.ERROR, about, "", text, "").groupedBy(about.name());
     }
 
-    /** Creates a warning that is identified by its code and its object. */
-    public static Cause warning(ProblemCode code, ObjectName about, String text, String remedy) {
-        return error(code, about, text, remedy).withLevel(Level.WARNING);
+    /** Creates an error of the installation as a whole. */
+    public static Cause error(ProblemCode code, String text) {
+        return error(code, ObjectName.CLUSTER, text);
+    }
+
+    public static Cause warning(ProblemCode code, ObjectName about, String text) {
+        return error(code, about, text).withLevel(Level.WARNING);
+    }
+
+    /** Creates a warning about an object that names objects of another kind which do not exist. */
+    public static Cause danglingReference(ProblemCode code, ObjectName about, String kind, Set<String> names) {
+        String text = about.kind() + " \"" + about.name() + "\" names " + Phrases.objects(kind, names.stream())
+                + ", which " + (names.size() == 1 ? "does" : "do") + " not exist";
+        return warning(code, about, text).withValue(String.join(",", new TreeSet<>(names)));
+    }
+
+    public Cause fix(String other) {
+        return new Cause(id, code, level, about, value, text, other);
     }
 
     public Cause withLevel(Level other) {
@@ -35,10 +52,6 @@ public record Cause(
 
     /** Identifies the cause by its code and this key, instead of its object. */
     public Cause groupedBy(String key) {
-        return withId(key.isEmpty() ? code.toString() : code + "/" + key);
-    }
-
-    public Cause withId(String other) {
-        return new Cause(other, code, level, about, value, text, remedy);
+        return new Cause(key.isEmpty() ? code.toString() : code + "/" + key, code, level, about, value, text, remedy);
     }
 }

@@ -1,8 +1,13 @@
 package dev.metallbj.controller.status.problem;
 
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.bgp.Advertisement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Formats counts and lists for messages. */
 public final class Phrases {
@@ -50,10 +55,26 @@ public final class Phrases {
     }
 
     /** Returns {@code Kind "a"} or {@code Kinds "a" and "b"}. */
-    public static String objects(String kind, Collection<String> names) {
-        return kind
-                + (names.size() == 1 ? " " : "s ")
-                + and(names.stream().map(name -> '"' + name + '"').toList());
+    static String objects(String kind, Stream<String> names) {
+        List<String> quoted = names.map(name -> '"' + name + '"').toList();
+        return kind + (quoted.size() == 1 ? " " : "s ") + and(quoted);
+    }
+
+    public static String l2Advertisements(List<L2Advertisement> advertisements) {
+        return objects("L2Advertisement", advertisements.stream().map(L2Advertisement::name));
+    }
+
+    public static String bgpAdvertisements(List<Advertisement> advertisements) {
+        return objects("BGPAdvertisement", advertisements.stream().map(Advertisement::name));
+    }
+
+    /** Formats an age as kubectl does: {@code 45s}, {@code 5m}, {@code 3h} or {@code 12d}. */
+    public static String age(Instant since, Instant now) {
+        Duration age = Duration.between(since, now);
+        if (age.toMinutes() < 2) {
+            return Math.max(0, age.toSeconds()) + "s";
+        }
+        return age.toHours() < 2 ? age.toMinutes() + "m" : age.toDays() < 2 ? age.toHours() + "h" : age.toDays() + "d";
     }
 
     /** Adds a period unless the text is empty or already ends a sentence. */

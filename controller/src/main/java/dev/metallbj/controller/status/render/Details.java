@@ -3,96 +3,95 @@ package dev.metallbj.controller.status.render;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
+import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.row.MoveRow;
 import dev.metallbj.controller.status.row.NodeRow;
 import dev.metallbj.controller.status.row.ServiceRow;
+import dev.metallbj.controller.status.snapshot.EventInfo;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The details view of a Service or a node, and the data of {@code why}. The component names are JSON fields.
- *
- * @param text the most important cause, if there is a problem
- * @param facts labeled values for display; scripts should read {@code service} or {@code node} instead
- * @param rules why the Service is on its node
- * @param others why it is not on each of the other nodes
- * @param problems the problems that affect the object
- * @param otherProblems the first few problems that affect no particular Service, and so may be related
- * @param hint how to test the Service; may be empty
- */
-public record Details(
-        ObjectName about,
-        Level level,
-        String title,
-        String text,
-        String remedy,
-        List<Fact> facts,
-        List<String> rules,
-        List<Alternative> others,
-        List<Event> events,
-        List<MoveRow> moves,
-        List<Problem> problems,
-        List<Problem> otherProblems,
-        String hint,
-        Optional<ServiceRow> service,
-        Optional<NodeRow> node,
-        List<String> eligibleNodes,
-        List<String> endpointNodes) {
+/** The details view of a Service or a node, and the data of {@code why}. The public fields are the JSON fields. */
+final class Details {
+    /** The limit of each list. A cluster may have a thousand nodes. */
+    static final int MAX_ENTRIES = 50;
 
-    /** A labeled value. */
-    public record Fact(String name, String value) {}
+    /** A labeled value for display. Scripts should read {@link #service} or {@link #node} instead. */
+    record Fact(String name, String value) {}
 
     /** A node that was not chosen, with the reason. */
-    public record Alternative(String node, String text) {}
+    record Alternative(String node, String text) {}
 
-    /** An Event on the object. */
-    public record Event(Instant time, Level level, String reason, String text) {}
+    record Event(Instant time, Level level, String reason, String text) {}
 
-    /** Renders the details as a response. An error that leaves a Service announced, such as an IP conflict, comes first. */
-    Response respond(boolean isFailure, Instant now) {
-        Block heading = new Block.Line(level, title);
-        Block own = new Block.Problems("", problems);
-        boolean isErrorFirst = level == Level.ERROR
-                && service.filter(row -> row.state() == ServiceStatus.State.ANNOUNCED)
-                        .isPresent();
-        return new Response(
-                isFailure,
-                this,
-                List.of(
-                        isErrorFirst ? own : heading,
-                        isErrorFirst ? heading : own,
-                        new Block.Plain(ownText()),
-                        new Block.Section(
-                                "",
-                                facts.stream()
-                                        .map(fact -> fact.name() + ": " + fact.value())
-                                        .toList()),
-                        new Block.Section("Placement", rules),
-                        new Block.Section(
-                                "Other nodes",
-                                others.stream()
-                                        .map(other -> other.node() + ": " + other.text())
-                                        .toList()),
-                        new Block.Section(
-                                "Events",
-                                events.stream()
-                                        .map(event -> TextPrinter.age(event.time(), now) + " ago: " + event.reason()
-                                                + ": " + event.text())
-                                        .toList()),
-                        new Block.Problems("Other problems", otherProblems),
-                        new Block.Plain(hint.isEmpty() ? List.of() : List.of("", hint))));
+    public final ObjectName about;
+    public final Level level;
+    public final String title;
+    public String text = "";
+    public String remedy = "";
+    public final List<Fact> facts = new ArrayList<>();
+    public final List<String> rules = new ArrayList<>();
+    public final List<Alternative> others = new ArrayList<>();
+    public final List<Event> events = new ArrayList<>();
+    public List<MoveRow> moves = List.of();
+    public List<Problem> problems = List.of();
+    public List<Problem> otherProblems = List.of();
+    public String hint = "";
+    public @Nullable ServiceRow service;
+    public @Nullable NodeRow node;
+    public List<String> eligibleNodes = List.of();
+    public List<String> endpointNodes = List.of();
+
+    Details(ObjectName about, Level level, String title) {
+        this.about = about;
+        this.level = level;
+        this.title = title;
     }
 
-    /** A problem quotes only one of its Services, so this Service's message is added if it differs. */
-    private List<String> ownText() {
-        if (problems.isEmpty()) {
-            return Stream.of(text, remedy).filter(line -> !line.isEmpty()).toList();
+    void addFact(String name, String value) {
+        if (!value.isEmpty()) {
+            facts.add(new Fact(name, value));
         }
-        return problems.stream().anyMatch(problem -> problem.text().contains(text))
-                ? List.of()
-                : List.of("This Service: " + text);
+    }
+
+    void addAlternative(String name, String reason) {
+        if (others.size() < MAX_ENTRIES) {
+            others.add(new Alternative(name, reason + "."));
+        }
+    }
+
+    /** Adds the object's own Events, which must be sorted newest first. */
+    void addEvents(List<EventInfo> all) {
+        for (EventInfo event : all) {
+            if (about.equals(new ObjectName(event.kind(), event.object())) && events.size() < MAX_ENTRIES) {
+                Level type = event.isWarning() ? Level.WARNING : Level.OK;
+                events.add(new Event(event.time(), type, event.reason(), event.message()));
+            }
+        }
+    }
+
+    Response respond(boolean isFailure, Instant now) {
+        return new Response(isFailure, this, out -> {
+            // An error that leaves a Service announced, such as an IP conflict, must be the first line.
+            boolean isErrorFirst =
+                    level == Level.ERROR && service != null && service.state() == ServiceStatus.State.ANNOUNCED;
+            out.problems(isErrorFirst ? problems : List.of());
+            out.line(level, title);
+            out.problems(isErrorFirst ? List.of() : problems);
+            // A problem quotes the message of only one of its Services.
+            if (problems.stream().noneMatch(problem -> problem.text().contains(text))) {
+                out.paragraph((text + " " + remedy).strip());
+            }
+            out.section("Details", facts, fact -> fact.name + ": " + fact.value);
+            out.section("Placement", rules, rule -> rule);
+            out.section("Other nodes", others, other -> other.node + ": " + other.text);
+            out.section("Events", events, one -> Phrases.age(one.time, now) + " ago: " + one.reason + ": " + one.text);
+            out.paragraph(otherProblems.isEmpty() ? "" : "Other problems");
+            out.problems(otherProblems);
+            out.paragraph(hint);
+        });
     }
 }

@@ -10,11 +10,11 @@ import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.problem.ProblemCode;
-import dev.metallbj.controller.status.render.Details.Fact;
 import dev.metallbj.controller.status.row.MoveRow;
 import dev.metallbj.controller.status.row.NodeRow;
 import dev.metallbj.controller.status.row.ServiceRow;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
+import dev.metallbj.controller.status.snapshot.BgpState.Session;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
@@ -24,128 +24,82 @@ import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.election.Endpoints;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The commands {@code why} and {@code who}, and the details view of a node. */
 public final class DetailsCommands {
-    private static final int MAX_EVENTS = 50;
     private static final int MAX_OTHER_PROBLEMS = 5;
 
     private DetailsCommands() {}
 
-    /** The data of {@code who}. */
-    public record Who(String address, String text, List<Holder> services, List<Problem> problems) {}
+    record Who(String address, String text, List<Holder> services, List<Problem> problems) {}
 
     /** A Service that has the IP. {@code node} is empty unless it is announced in layer 2 mode. */
-    public record Holder(String service, String node, List<Link> links, Optional<Instant> since, List<Route> routes) {}
+    record Holder(String service, String node, List<Link> links, Optional<Instant> since, List<Route> routes) {}
 
-    /** @param events the Service's Events, newest first */
+    /** Explains a Service, given its Events, newest first. */
     public static Response why(Diagnosis diagnosis, ServiceKey key, List<EventInfo> events) throws RequestException {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
         ServiceStatus status = requireService(diagnosis, key);
         ServiceRow row = ServiceRow.of(status);
-        PlacementExplanation placement = new PlacementExplanation(diagnosis, status);
-        Optional<Endpoints> endpoints =
-                Optional.ofNullable(diagnosis.snapshot().endpoints().get(key));
-        List<String> endpointNodes = endpoints.stream()
-                .flatMap(known -> known.readyNodes().stream())
-                .sorted()
+        Details details = new Details(ObjectName.service(key), row.level(), key + " " + predicate(status) + ".");
+        details.service = row;
+        details.text = row.text();
+        details.remedy = row.remedy();
+        details.hint = hint(status);
+        details.problems = diagnosis.problems(status::has);
+        // A problem that affects no particular Service may still be the root cause.
+        details.otherProblems = diagnosis.problems().stream()
+                .filter(problem -> problem.serviceCount() == 0 || problem.code() == ProblemCode.NODE_DOWN)
+                .filter(problem -> !details.problems.contains(problem))
+                .limit(MAX_OTHER_PROBLEMS)
                 .toList();
-        List<Problem> problems = diagnosis.problemsOf(status);
-        List<Fact> facts = new ArrayList<>();
-        add(facts, "IPs", String.join(", ", row.addresses()));
-        add(facts, "Ports", String.join(", ", row.ports()));
-        add(facts, "Pool", row.pool());
-        add(facts, "Node", row.node());
-        add(
-                facts,
-                "Interfaces",
-                row.node().isEmpty() ? "" : row.links().isEmpty() ? "all" : String.join(", ", row.links()));
-        add(
-                facts,
-                "MAC",
-                Phrases.list(links(diagnosis, row).stream().map(Link::mac).toList()));
-        add(facts, "Since", row.since().map(Instant::toString).orElse(""));
+        details.moves = MoveRow.all(snapshot, events);
+        details.addEvents(events);
+        details.addFact("IPs", String.join(", ", row.addresses()));
+        details.addFact("Ports", String.join(", ", row.ports()));
+        details.addFact("Pool", row.pool());
+        details.addFact("Node", row.node());
+        details.addFact("Interfaces", row.describeLinks());
+        details.addFact("MAC", Phrases.list(Response.lazily(holder(snapshot, status).links, Link::mac)));
+        details.addFact("Since", row.since().map(Instant::toString).orElse(""));
         for (String peer : row.peers()) {
-            add(
-                    facts,
+            Stream<Route> routes =
+                    status.routes().stream().filter(route -> route.peers().contains(peer));
+            details.addFact(
                     "BGP to " + peer,
-                    "from "
-                            + Phrases.list(status.routes().stream()
-                                    .filter(route -> route.peers().contains(peer))
-                                    .map(Route::node)
-                                    .toList()));
+                    "from " + Phrases.list(routes.map(Route::node).toList()));
         }
-        add(facts, "Home", diagnosis.bgp().isOnlyProtocol(status.service()) ? "" : row.home());
-        add(facts, "externalTrafficPolicy", status.service().isLocal() ? "Local" : "Cluster");
-        add(
-                facts,
-                "Ready endpoints",
-                endpoints
-                        .map(known -> !known.anyServing()
-                                ? "none"
-                                : endpointNodes.isEmpty() ? "on no known node" : "on " + Phrases.list(endpointNodes))
-                        .orElse("unknown"));
-        Details details = new Details(
-                ObjectName.service(key),
-                row.level(),
-                row.name() + " " + predicate(status) + ".",
-                row.text(),
-                row.remedy(),
-                facts,
-                placement.rules(),
-                placement.alternatives(),
-                events(events),
-                MoveRow.all(diagnosis.snapshot(), events),
-                problems,
-                otherProblems(diagnosis, problems),
-                hint(status),
-                Optional.of(row),
-                Optional.empty(),
-                placement.eligibleNodes(),
-                endpointNodes);
-        return details.respond(isFailure(status), diagnosis.snapshot().time());
+        details.addFact("Home", diagnosis.bgp().isOnlyProtocol(status.service()) ? "" : row.home());
+        details.addFact("externalTrafficPolicy", status.service().isLocal() ? "Local" : "Cluster");
+        Endpoints endpoints = snapshot.endpoints().get(key);
+        details.endpointNodes = endpoints == null ? List.of() : List.copyOf(new TreeSet<>(endpoints.readyNodes()));
+        String where =
+                "on " + (details.endpointNodes.isEmpty() ? "no known node" : Phrases.list(details.endpointNodes));
+        details.addFact("Ready endpoints", endpoints == null ? "unknown" : endpoints.anyServing() ? where : "none");
+        new PlacementExplanation(diagnosis, status, details).explain();
+        return details.respond(isFailure(status), snapshot.time());
     }
 
     /** Explains a Service that this installation ignores. */
     public static Response whyIgnored(ClusterSnapshot snapshot, UnmanagedService service) {
-        boolean isLoadBalancer = service.type().equals("LoadBalancer");
-        String own = snapshot.installation().loadBalancerClass();
-        String text = isLoadBalancer
-                ? "The Service has " + describeClass(service.loadBalancerClass())
-                        + ", but the installation in namespace "
-                        + snapshot.installation().namespace() + " manages only Services with " + describeClass(own)
-                        + "."
-                : "The Service has type " + service.type()
-                        + ", and only Services of type LoadBalancer get an external IP.";
-        String remedy = isLoadBalancer
-                ? "Recreate the Service with " + describeClass(own)
-                        + ", or check the load balancer that should manage it."
-                : "To expose it, set spec.type to LoadBalancer.";
-        List<Fact> facts = new ArrayList<>();
-        add(facts, "Type", service.type());
-        add(facts, "loadBalancerClass", service.loadBalancerClass());
-        return new Details(
-                        ObjectName.service(service.key()),
-                        Level.UNKNOWN,
-                        service.key() + " is not managed by this installation.",
-                        text,
-                        remedy,
-                        facts,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        "",
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of())
-                .respond(true, snapshot.time());
+        String title = service.key() + " is not managed by this installation.";
+        Details details = new Details(ObjectName.service(service.key()), Level.UNKNOWN, title);
+        if (service.type().equals("LoadBalancer")) {
+            String own = describeClass(snapshot.installation().loadBalancerClass());
+            details.text = "The Service has " + describeClass(service.loadBalancerClass())
+                    + ", but this installation manages only Services with " + own + ".";
+            details.remedy = "Recreate it with " + own + ", or check the load balancer that should manage it.";
+        } else {
+            details.text = "The Service has type " + service.type() + ", so it gets no external IP.";
+            details.remedy = "To expose it, set spec.type to LoadBalancer.";
+        }
+        return details.respond(true, snapshot.time());
     }
 
     private static String describeClass(String name) {
@@ -153,130 +107,84 @@ public final class DetailsCommands {
     }
 
     public static Response node(Diagnosis diagnosis, String name) throws RequestException {
-        requireNode(diagnosis, name);
-        NodeRow row = NodeRow.all(diagnosis).stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
-                .orElseThrow();
-        List<Problem> problems = diagnosis.problems().stream()
-                .filter(problem -> row.problems().contains(problem.id()))
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        List<NodeRow> rows = NodeRow.all(diagnosis);
+        List<String> names = Response.lazily(rows, NodeRow::name);
+        RequestException.require("node", name, names);
+        NodeRow row = rows.get(names.indexOf(name));
+        String title = name + " announces " + Phrases.count(row.addresses(), "IP") + ".";
+        Details details = new Details(ObjectName.node(name), row.level(), title);
+        details.node = row;
+        details.problems = diagnosis.problems(problem -> row.problems().contains(problem.id()));
+        details.text = details.problems.isEmpty()
+                ? row.text()
+                : details.problems.getFirst().text();
+        details.remedy =
+                details.problems.isEmpty() ? "" : details.problems.getFirst().remedy();
+        details.addEvents(snapshot.onDemand().events());
+        details.moves = MoveRow.all(snapshot, snapshot.onDemand().events()).stream()
+                .filter(move -> name.equals(move.to()) || name.equals(move.from()))
+                .limit(Details.MAX_ENTRIES)
                 .toList();
-        List<Fact> facts = new ArrayList<>();
-        add(facts, "Node IPs", String.join(", ", row.ips()));
+        details.addFact("Node IPs", String.join(", ", row.ips()));
         row.speaker().ifPresent(speaker -> {
-            add(facts, "Speaker", speaker.pod() + (speaker.ready() ? "" : ", not ready"));
-            add(facts, "Version", speaker.version());
+            details.addFact("Speaker", speaker.pod() + (speaker.ready() ? "" : ", not ready"));
+            details.addFact("Version", speaker.version());
         });
-        row.links().forEach(link -> add(facts, link.name(), link.mac() + (link.up() ? "" : ", down")));
-        row.sessions()
-                .forEach(session -> add(
-                        facts,
-                        "BGP to " + session.peer(),
-                        Stream.of(
-                                        session.router(),
-                                        session.state(),
-                                        session.bfd().isEmpty() ? "" : "BFD " + session.bfd(),
-                                        session.isUp() ? Phrases.count(session.routes(), "route") : session.reason())
-                                .filter(part -> !part.isEmpty())
-                                .collect(Collectors.joining(", "))));
-        List<EventInfo> events = diagnosis.snapshot().onDemand().events();
-        return new Details(
-                        ObjectName.node(name),
-                        row.level(),
-                        name + " announces " + (row.addresses() == 0 ? "no IPs" : Phrases.count(row.addresses(), "IP"))
-                                + ".",
-                        problems.isEmpty() ? row.text() : problems.getFirst().text(),
-                        problems.isEmpty() ? "" : problems.getFirst().remedy(),
-                        facts,
-                        List.of(),
-                        List.of(),
-                        events(events.stream()
-                                .filter(event -> event.kind().equals("Node")
-                                        && event.object().equals(name))
-                                .toList()),
-                        MoveRow.all(diagnosis.snapshot(), events).stream()
-                                .filter(move ->
-                                        move.to().equals(name) || move.from().equals(name))
-                                .limit(MAX_EVENTS)
-                                .toList(),
-                        problems,
-                        List.of(),
-                        "",
-                        Optional.empty(),
-                        Optional.of(row),
-                        List.of(),
-                        List.of())
-                .respond(row.level() == Level.ERROR, diagnosis.snapshot().time());
+        row.links().forEach(link -> details.addFact(link.name(), link.mac() + (link.up() ? "" : ", down")));
+        for (Session session : row.sessions()) {
+            String state = session.state() + (session.bfd().isEmpty() ? "" : ", BFD " + session.bfd());
+            String rest = session.isUp() ? Phrases.count(session.routes(), "route") : session.reason();
+            details.addFact(
+                    "BGP to " + session.peer(), session.router() + ", " + state + (rest.isEmpty() ? "" : ", " + rest));
+        }
+        return details.respond(row.level() == Level.ERROR, snapshot.time());
     }
 
     public static Response who(Diagnosis diagnosis, IpAddress ip) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
+        // A shared IP is reachable if any of its Services is announced, so those come first.
         List<ServiceStatus> services = diagnosis.services().stream()
                 .filter(status -> status.service().ips().contains(ip))
+                .sorted(Comparator.comparing(ServiceStatus::state))
                 .toList();
         if (services.isEmpty()) {
-            String text = describeUnassigned(diagnosis.snapshot(), ip);
-            return new Response(
-                    true,
-                    new Who(ip.toString(), text, List.of(), List.of()),
-                    List.of(new Block.Line(Level.WARNING, text)));
+            Who who = new Who(ip.toString(), describeUnassigned(snapshot, ip), List.of(), List.of());
+            return new Response(true, who, out -> out.line(Level.WARNING, who.text));
         }
-        List<Holder> holders = services.stream()
-                .map(status -> {
-                    ServiceRow row = ServiceRow.of(status);
-                    return new Holder(row.name(), row.node(), links(diagnosis, row), row.since(), status.routes());
-                })
+        ServiceStatus first = services.getFirst();
+        List<Holder> holders = Response.lazily(services, status -> holder(snapshot, status));
+        List<Problem> problems = diagnosis.problems(problem -> services.stream().anyMatch(one -> one.has(problem)));
+        Who who = new Who(ip.toString(), ip + " " + predicate(first) + ".", holders, problems);
+        return new Response(isFailure(first), who, out -> {
+            out.line(first.level(), who.text);
+            out.problems(problems);
+            out.table(holders.stream()
+                            .filter(one -> !one.node.isEmpty() || one.routes.isEmpty())
+                            .toList())
+                    .column("SERVICE", Holder::service)
+                    .column("NODE", Holder::node)
+                    .column("INTERFACE", holder -> Response.lazily(holder.links, Link::name))
+                    .column("MAC", holder -> Response.lazily(holder.links, Link::mac))
+                    .column("SINCE", holder -> holder.since.map(since -> Phrases.age(since, snapshot.time())))
+                    .print();
+            List<Map.Entry<String, Route>> routes = new ArrayList<>();
+            holders.forEach(holder -> holder.routes.forEach(route -> routes.add(Map.entry(holder.service, route))));
+            out.table(routes)
+                    .column("SERVICE", Map.Entry::getKey)
+                    .column("NODE", route -> route.getValue().node())
+                    .column("BGP PEERS", route -> route.getValue().peers())
+                    .print();
+            out.paragraph(hint(first));
+        });
+    }
+
+    private static Holder holder(ClusterSnapshot snapshot, ServiceStatus status) {
+        ServiceRow row = ServiceRow.of(status);
+        List<Link> links = snapshot.links(row.node()).stream()
+                .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
                 .toList();
-        // A shared IP is reachable if any of its Services is announced.
-        ServiceStatus first = services.stream()
-                .filter(status -> status.state() == State.ANNOUNCED)
-                .findFirst()
-                .orElse(services.getFirst());
-        List<Problem> problems = services.stream()
-                .flatMap(status -> diagnosis.problemsOf(status).stream())
-                .distinct()
-                .toList();
-        String text = ip + " " + predicate(first) + ".";
-        return new Response(
-                isFailure(first),
-                new Who(ip.toString(), text, holders, problems),
-                List.of(
-                        new Block.Line(first.level(), text),
-                        new Block.Problems("", problems),
-                        Block.Table.of(
-                                "SERVICE,NODE,INTERFACE,MAC,SINCE",
-                                holders.stream()
-                                        .filter(holder -> !holder.node().isEmpty()
-                                                || holder.routes().isEmpty())
-                                        .toList(),
-                                holder -> List.of(
-                                        holder.service(),
-                                        holder.node(),
-                                        String.join(
-                                                ",",
-                                                holder.links().stream()
-                                                        .map(Link::name)
-                                                        .toList()),
-                                        String.join(
-                                                ",",
-                                                holder.links().stream()
-                                                        .map(Link::mac)
-                                                        .toList()),
-                                        holder.since()
-                                                .map(since -> TextPrinter.age(
-                                                        since,
-                                                        diagnosis.snapshot().time()))
-                                                .orElse(""))),
-                        Block.Table.of(
-                                "SERVICE,NODE,BGP PEERS",
-                                holders.stream()
-                                        .flatMap(holder -> holder.routes().stream()
-                                                .map(route -> List.of(
-                                                        holder.service(),
-                                                        route.node(),
-                                                        String.join(",", route.peers()))))
-                                        .toList(),
-                                cells -> cells),
-                        new Block.Plain(hint(first).isEmpty() ? List.of() : List.of("", hint(first)))));
+        return new Holder(row.name(), row.node(), links, row.since(), status.routes());
     }
 
     /** Returns the first Service that has the IP. */
@@ -291,32 +199,22 @@ public final class DetailsCommands {
     static ServiceStatus requireService(Diagnosis diagnosis, ServiceKey key) throws RequestException {
         return diagnosis.service(key).orElseThrow(() -> {
             List<String> similar = diagnosis.snapshot().services().stream()
-                    .map(ServiceInfo::key)
-                    .filter(other -> other.name().equals(key.name()))
-                    .map(ServiceKey::toString)
+                    .filter(other -> other.key().name().equals(key.name()))
+                    .map(ServiceInfo::name)
                     .toList();
             return RequestException.notFound("LoadBalancer Service " + key + " not found"
                     + (similar.isEmpty() ? "" : "; did you mean " + Phrases.list(similar) + "?"));
         });
     }
 
-    static void requireNode(Diagnosis diagnosis, String name) throws RequestException {
-        if (!diagnosis.snapshot().nodes().containsKey(name)) {
-            throw RequestException.notFound(
-                    "node", name, diagnosis.snapshot().nodes().keySet());
-        }
-    }
-
     private static String describeUnassigned(ClusterSnapshot snapshot, IpAddress ip) {
-        return "No Service has " + ip + ": "
-                + snapshot.nodes().values().stream()
-                        .filter(node -> node.addresses().contains(ip))
-                        .map(NodeInfo::name)
-                        .findFirst()
-                        .map(node -> "it is an address of node " + node + ".")
-                        .or(() ->
-                                snapshot.config().poolOf(ip).map(pool -> "it is free in pool \"" + pool.name() + "\"."))
-                        .orElse("it is in no pool.");
+        for (NodeInfo node : snapshot.nodes().values()) {
+            if (node.addresses().contains(ip)) {
+                return "No Service has " + ip + ": it is an address of node " + node.name() + ".";
+            }
+        }
+        Optional<String> free = snapshot.config().poolOf(ip).map(pool -> "free in pool \"" + pool.name() + "\"");
+        return "No Service has " + ip + ": it is " + free.orElse("in no pool") + ".";
     }
 
     private static boolean isFailure(ServiceStatus status) {
@@ -324,11 +222,10 @@ public final class DetailsCommands {
     }
 
     private static String predicate(ServiceStatus status) {
-        String layer2 = "announced by " + status.node();
-        String bgp = "advertised over BGP from " + Phrases.list(status.routingNodes());
+        String layer2 = status.node().isEmpty() ? "" : "announced by " + status.node();
+        String bgp = status.routes().isEmpty() ? "" : "advertised over BGP from " + Phrases.list(status.routingNodes());
         return switch (status.state()) {
-            case ANNOUNCED ->
-                "is " + (status.routes().isEmpty() ? layer2 : status.node().isEmpty() ? bgp : layer2 + ", and " + bgp);
+            case ANNOUNCED -> "is " + layer2 + (layer2.isEmpty() || bgp.isEmpty() ? "" : ", and ") + bgp;
             case WAITING -> "is pending";
             case SILENT -> "is not announced";
             case UNKNOWN -> "has an unknown state: the controller has not seen a speaker's report on it";
@@ -336,41 +233,12 @@ public final class DetailsCommands {
     }
 
     private static String hint(ServiceStatus status) {
-        if (isFailure(status) || status.service().ports().isEmpty()) {
+        ServiceInfo service = status.service();
+        if (isFailure(status) || service.ports().isEmpty()) {
             return "";
         }
-        String tool = status.node().isEmpty()
-                ? ""
-                : status.service().addresses().getFirst().contains(":") ? "with ndisc6 or " : "with arping or ";
-        return "ping does not work for Service IPs; test " + tool + "on port "
-                + status.service().ports().getFirst().replace("/TCP", "") + ".";
-    }
-
-    private static List<Problem> otherProblems(Diagnosis diagnosis, List<Problem> own) {
-        return diagnosis.problems().stream()
-                .filter(problem -> (problem.serviceCount() == 0 || problem.code() == ProblemCode.NODE_DOWN)
-                        && !own.contains(problem))
-                .limit(MAX_OTHER_PROBLEMS)
-                .toList();
-    }
-
-    private static List<Link> links(Diagnosis diagnosis, ServiceRow row) {
-        return diagnosis.snapshot().links(row.node()).stream()
-                .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
-                .toList();
-    }
-
-    private static List<Details.Event> events(List<EventInfo> events) {
-        return events.stream()
-                .limit(MAX_EVENTS)
-                .map(event -> new Details.Event(
-                        event.time(), event.isWarning() ? Level.WARNING : Level.OK, event.reason(), event.message()))
-                .toList();
-    }
-
-    private static void add(List<Fact> facts, String name, String value) {
-        if (!value.isEmpty()) {
-            facts.add(new Fact(name, value));
-        }
+        String tool = service.addresses().getFirst().contains(":") ? "with ndisc6 or " : "with arping or ";
+        return "ping does not work for Service IPs; test " + (status.node().isEmpty() ? "" : tool) + "on port "
+                + service.ports().getFirst().replace("/TCP", "") + ".";
     }
 }

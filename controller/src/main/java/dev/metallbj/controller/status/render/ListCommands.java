@@ -9,187 +9,143 @@ import dev.metallbj.controller.status.row.MoveRow;
 import dev.metallbj.controller.status.row.NodeRow;
 import dev.metallbj.controller.status.row.PeerRow.SessionChange;
 import dev.metallbj.controller.status.row.PoolRow;
+import dev.metallbj.controller.status.row.PoolRow.Usage;
 import dev.metallbj.controller.status.row.ServiceRow;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.DataGap;
-import dev.metallbj.controller.status.snapshot.SpeakerReport;
-import java.time.Instant;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.Link;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** The commands {@code services}, {@code nodes}, {@code pools} and {@code history}. An empty filter matches everything. */
+/** The commands {@code services}, {@code nodes}, {@code pools} and {@code history}. An empty filter matches all. */
 public final class ListCommands {
+    private static final Map<String, String> CAUSES = Map.of("rules", "config change", "asked", "manual");
+
     private ListCommands() {}
 
     public static Response services(Diagnosis diagnosis, String namespace, String pool, String node)
             throws RequestException {
         ClusterSnapshot snapshot = diagnosis.snapshot();
-        if (!pool.isEmpty() && snapshot.config().pool(pool).isEmpty()) {
-            throw RequestException.notFound(
-                    "pool",
-                    pool,
-                    snapshot.config().pools().stream().map(Pool::name).toList());
+        if (!pool.isEmpty()) {
+            RequestException.require(
+                    "pool", pool, Response.lazily(snapshot.config().pools(), Pool::name));
         }
         if (!node.isEmpty()) {
-            DetailsCommands.requireNode(diagnosis, node);
+            RequestException.require("node", node, snapshot.nodes().keySet());
         }
-        List<ServiceRow> rows = Response.lazily(
-                diagnosis.services().stream()
-                        .filter(status -> namespace.isEmpty()
-                                || status.service().key().namespace().equals(namespace))
-                        .filter(status ->
-                                pool.isEmpty() || status.service().pool().equals(pool))
-                        .filter(status -> node.isEmpty() || status.isOn(node))
-                        .toList(),
-                ServiceRow::of);
-        Block table = Block.Table.of(
-                (namespace.isEmpty() ? "NAMESPACE," : "")
-                        + "NAME,IP,POOL,NODE,PEERS,STATE,AGE|PORTS,INTERFACES,HOME,PROBLEM",
-                rows,
-                row -> {
-                    String[] name = row.name().split("/", 2);
-                    List<String> cells = List.of(
-                            name[0],
-                            name[1],
-                            String.join(",", row.addresses()),
-                            row.pool(),
-                            row.node().isEmpty() ? commas(row.routedBy()) : row.node(),
-                            commas(row.peers()),
-                            row.status()
-                                    + (row.state() == ServiceStatus.State.ANNOUNCED && row.level() != Level.OK
-                                            ? "(" + row.level() + ")"
-                                            : ""),
-                            TextPrinter.age(row.created(), snapshot.time()),
-                            String.join(",", row.ports()),
-                            row.links().isEmpty() && !row.node().isEmpty() ? "all" : String.join(",", row.links()),
-                            row.home(),
-                            row.text());
-                    return cells.subList(namespace.isEmpty() ? 0 : 1, cells.size());
-                });
-        return list(
-                rows,
-                table,
-                "No LoadBalancer Services found" + (namespace.isEmpty() ? "." : " in namespace " + namespace + "."));
+        List<ServiceStatus> matching = diagnosis.services().stream()
+                .filter(status -> status.service().isIn(namespace) && (node.isEmpty() || status.isOn(node)))
+                .filter(status -> pool.isEmpty() || status.service().pool().equals(pool))
+                .toList();
+        List<ServiceRow> rows = Response.lazily(matching, ServiceRow::of);
+        String where = namespace.isEmpty() ? "" : " in namespace " + namespace;
+        return list(rows, "No LoadBalancer Services found" + where + ".", out -> {
+            var table = out.table(rows);
+            (namespace.isEmpty() ? table.column("NAMESPACE", row -> row.name().split("/")[0]) : table)
+                    .column("NAME", row -> row.name().split("/")[1])
+                    .column("IP", ServiceRow::addresses)
+                    .column("POOL", ServiceRow::pool)
+                    .column("NODE", row -> row.node().isEmpty() ? row.routedBy() : row.node())
+                    .column("PEERS", ServiceRow::peers)
+                    .column("STATE", ListCommands::state)
+                    .column("AGE", row -> Phrases.age(row.created(), snapshot.time()))
+                    .wide("PORTS", ServiceRow::ports)
+                    .wide("INTERFACES", ServiceRow::describeLinks)
+                    .wide("HOME", ServiceRow::home)
+                    .wide("PROBLEM", ServiceRow::text)
+                    .print();
+        });
+    }
+
+    private static String state(ServiceRow row) {
+        boolean isImpaired = row.state() == ServiceStatus.State.ANNOUNCED && row.level() != Level.OK;
+        return row.status() + (isImpaired ? "(" + row.level() + ")" : "");
     }
 
     public static Response nodes(Diagnosis diagnosis) {
         List<NodeRow> rows = NodeRow.all(diagnosis);
-        return list(rows, nodeTable(rows), "No nodes found.");
+        return list(rows, "No nodes found.", out -> printNodes(out, rows));
     }
 
     public static Response pools(Diagnosis diagnosis) {
         List<PoolRow> rows = PoolRow.all(diagnosis);
-        return list(rows, poolTable(rows), "No pools found.");
+        return list(rows, "No pools found.", out -> printPools(out, rows));
     }
 
-    private static Response list(List<?> rows, Block table, String ifEmpty) {
-        return new Response(
-                false, new Response.Items<>(rows), List.of(rows.isEmpty() ? new Block.Plain(List.of(ifEmpty)) : table));
+    private static Response list(List<?> rows, String ifEmpty, Consumer<TextPrinter> table) {
+        return new Response(false, new Response.Items<>(rows), rows.isEmpty() ? out -> out.line(ifEmpty) : table);
     }
 
-    static Block nodeTable(List<NodeRow> nodes) {
-        return Block.Table.of("NODE,STATE,IPS,INTERFACES,SPEAKER,NOTE|NODE IP,MAC,POD", nodes, row -> {
-            List<SpeakerReport.Link> up =
-                    row.links().stream().filter(SpeakerReport.Link::up).toList();
-            return List.of(
-                    row.name(),
-                    row.status(),
-                    Integer.toString(row.addresses()),
-                    commas(up.stream().map(SpeakerReport.Link::name).toList()),
-                    row.speaker()
-                            .map(speaker -> !speaker.ready()
-                                    ? "not ready"
-                                    : speaker.version().isEmpty() ? "ready" : speaker.version())
-                            .orElse(""),
-                    row.text().isEmpty() && !row.problems().isEmpty()
-                            ? Phrases.count(row.problems().size(), "problem")
-                            : row.text(),
-                    String.join(",", row.ips()),
-                    commas(up.stream().map(SpeakerReport.Link::mac).toList()),
-                    row.speaker().map(NodeRow.Speaker::pod).orElse(""));
-        });
+    static void printNodes(TextPrinter out, List<NodeRow> nodes) {
+        out.table(nodes)
+                .column("NODE", NodeRow::name)
+                .column("STATE", NodeRow::status)
+                .column("IPS", NodeRow::addresses)
+                .column("INTERFACES", row -> ofLinksUp(row, Link::name))
+                .column("SPEAKER", row -> row.speaker().map(pod -> pod.ready() ? pod.version() : "not ready"))
+                .column("NOTE", ListCommands::note)
+                .wide("NODE IP", NodeRow::ips)
+                .wide("MAC", row -> ofLinksUp(row, Link::mac))
+                .wide("POD", row -> row.speaker().map(NodeRow.Speaker::pod))
+                .print();
     }
 
-    static Block poolTable(List<PoolRow> pools) {
-        return Block.Table.of(
-                "POOL,IPV4 USED,FREE,IPV6 USED,FREE,ADDRESSES,NOTE|AUTO ASSIGN,ADVERTISEMENTS",
-                pools,
-                row -> List.of(
-                        row.name(),
-                        count(row.ipv4().map(PoolRow.Usage::used)),
-                        count(row.ipv4().map(PoolRow.Usage::free)),
-                        count(row.ipv6().map(PoolRow.Usage::used)),
-                        count(row.ipv6().map(PoolRow.Usage::free)),
-                        commas(row.ranges()),
-                        row.text(),
-                        Boolean.toString(row.autoAssign()),
-                        commas(row.advertisements())));
+    private static List<String> ofLinksUp(NodeRow row, Function<Link, String> field) {
+        return row.links().stream().filter(Link::up).map(field).toList();
     }
 
-    private static String count(Optional<Long> addresses) {
-        return addresses
-                .map(count -> count == Long.MAX_VALUE ? "2^63+" : count.toString())
-                .orElse("");
+    private static String note(NodeRow row) {
+        int problems = row.problems().size();
+        return row.text().isEmpty() && problems > 0 ? Phrases.count(problems, "problem") : row.text();
     }
 
-    private static String commas(List<String> names) {
-        return Phrases.list(names).replace(", ", ",");
+    static void printPools(TextPrinter out, List<PoolRow> pools) {
+        out.table(pools)
+                .column("POOL", PoolRow::name)
+                .column("IPV4 USED", row -> row.ipv4().map(Usage::used))
+                .column("FREE", row -> row.ipv4().map(Usage::free))
+                .column("IPV6 USED", row -> row.ipv6().map(Usage::used))
+                .column("FREE", row -> row.ipv6().map(use -> use.free() == Long.MAX_VALUE ? "2^63+" : use.free()))
+                .column("ADDRESSES", PoolRow::ranges)
+                .column("NOTE", PoolRow::text)
+                .wide("AUTO ASSIGN", PoolRow::autoAssign)
+                .wide("ADVERTISEMENTS", PoolRow::advertisements)
+                .print();
     }
 
     /** Lists moves and withdrawals, then the changes of BGP sessions, which belong to no namespace. */
-    public static Response history(Diagnosis diagnosis, String namespace) {
-        ClusterSnapshot snapshot = diagnosis.snapshot();
+    public static Response history(ClusterSnapshot snapshot, String namespace) {
         List<MoveRow> moves = MoveRow.all(snapshot, snapshot.onDemand().events()).stream()
                 .filter(move -> namespace.isEmpty() || move.service().startsWith(namespace + "/"))
                 .toList();
         List<SessionChange> changes = SessionChange.all(snapshot);
-        List<Object> data =
-                Stream.<Object>concat(moves.stream(), changes.stream()).toList();
+        List<Object> data = new ArrayList<>(moves);
+        data.addAll(changes);
         boolean isKnown = snapshot.onDemand().knows(DataGap.Topic.EVENTS);
-        if (data.isEmpty()) {
-            return new Response(
-                    !isKnown,
-                    data,
-                    List.of(new Block.Plain(List.of(
-                            isKnown
-                                    ? "No IP has moved within the API server's Event retention time."
-                                    : "The history is unknown because the controller cannot read Events."))));
-        }
-        return new Response(
-                false,
-                data,
-                List.of(
-                        Block.Table.of(
-                                "TIME,SERVICE,IP,FROM,TO,CAUSE,OUTAGE|REASON",
-                                moves,
-                                move -> List.of(
-                                        time(move.time()),
-                                        move.service(),
-                                        String.join(",", move.addresses()),
-                                        move.from(),
-                                        move.to(),
-                                        cause(move.cause()),
-                                        outage(move.silentMillis()),
-                                        move.text())),
-                        Block.Table.of(
-                                "TIME,BGP PEER,EVENT,MESSAGE",
-                                changes,
-                                change ->
-                                        List.of(time(change.time()), change.peer(), change.reason(), change.text()))));
-    }
-
-    private static String time(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    private static String cause(String cause) {
-        return switch (cause) {
-            case "rules" -> "config change";
-            case "asked" -> "manual";
-            default -> cause;
-        };
+        return new Response(!isKnown, data, out -> {
+            out.paragraph(isKnown ? "" : "The history is incomplete because the controller has not read all Events.");
+            out.paragraph(isKnown && data.isEmpty() ? "No IP has moved within the retention time of Events." : "");
+            out.table(moves)
+                    .column("TIME", move -> move.time().truncatedTo(ChronoUnit.SECONDS))
+                    .column("SERVICE", MoveRow::service)
+                    .column("IP", MoveRow::addresses)
+                    .column("FROM", MoveRow::from)
+                    .column("TO", MoveRow::to)
+                    .column("CAUSE", move -> CAUSES.getOrDefault(move.cause(), move.cause()))
+                    .column("OUTAGE", move -> outage(move.silentMillis()))
+                    .wide("REASON", MoveRow::text)
+                    .print();
+            out.table(changes)
+                    .column("TIME", change -> change.time().truncatedTo(ChronoUnit.SECONDS))
+                    .column("BGP PEER", SessionChange::peer)
+                    .column("EVENT", SessionChange::reason)
+                    .column("MESSAGE", SessionChange::text)
+                    .print();
+        });
     }
 
     private static String outage(long millis) {

@@ -4,176 +4,140 @@ import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
+import dev.metallbj.controller.status.model.BgpModel;
 import dev.metallbj.controller.status.model.ElectionModel;
 import dev.metallbj.controller.status.model.NodeHealth;
 import dev.metallbj.controller.status.problem.Phrases;
-import dev.metallbj.controller.status.render.Details.Alternative;
-import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a Service is on its node and not on the others. The ranking and the exclusions come from the election
- * code; this class only names the rule that separates two nodes.
+ * Adds to a details view why a Service is on its node and not on the others. The ranking and the exclusions come from
+ * the election code; this class only names the rule that separates two nodes.
  */
 final class PlacementExplanation {
-    private static final int MAX_ALTERNATIVES = 50;
-
     private final Diagnosis diagnosis;
-    private final ClusterSnapshot snapshot;
+    private final ServiceStatus status;
+    private final Details details;
     private final ElectionModel election;
     private final ServiceInfo service;
-    private final List<String> rules = new ArrayList<>();
-    private final List<Alternative> alternatives = new ArrayList<>();
-    private final List<String> ranking;
+    private final @Nullable Endpoints endpoints;
 
-    PlacementExplanation(Diagnosis diagnosis, ServiceStatus status) {
+    PlacementExplanation(Diagnosis diagnosis, ServiceStatus status, Details details) {
         this.diagnosis = diagnosis;
-        snapshot = diagnosis.snapshot();
+        this.status = status;
+        this.details = details;
         election = diagnosis.election();
         service = status.service();
-        ranking = election.decide(service) instanceof Decision.Announce decision ? decision.ranking() : List.of();
-        if (!service.addresses().isEmpty() && !election.advertisements(service).isEmpty()) {
+        endpoints = diagnosis.snapshot().endpoints().get(service.key());
+    }
+
+    void explain() {
+        List<L2Advertisement> layer2 = election.advertisements(service);
+        List<Advertisement> bgp = diagnosis.bgp().advertisements(service);
+        String pool = "Pool \"" + service.pool() + "\" is ";
+        if (!layer2.isEmpty()) {
+            details.rules.add(pool + "announced by " + Phrases.l2Advertisements(layer2) + ".");
             explainLayer2(status.node());
         }
-        if (!service.addresses().isEmpty()
-                && !diagnosis.bgp().advertisements(service).isEmpty()) {
-            explainBgp(status);
+        if (!bgp.isEmpty() && (endpoints == null || endpoints.anyServing())) {
+            details.rules.add(pool + "advertised by " + Phrases.bgpAdvertisements(bgp) + ".");
+            explainBgp();
         }
-    }
-
-    List<String> rules() {
-        return rules;
-    }
-
-    List<Alternative> alternatives() {
-        return alternatives.stream().limit(MAX_ALTERNATIVES).toList();
-    }
-
-    /** Returns the eligible nodes, best first. */
-    List<String> eligibleNodes() {
-        return ranking;
     }
 
     private void explainLayer2(String actual) {
-        rules.add("Pool \"" + service.pool() + "\" is announced by "
-                + Phrases.objects(
-                        "L2Advertisement",
-                        election.advertisements(service).stream()
-                                .map(L2Advertisement::name)
-                                .toList())
-                + ".");
-        if (!ranking.isEmpty()) {
-            String winner = ranking.getFirst();
-            rules.add("Eligible: " + Phrases.list(ranking.stream().sorted().toList()) + ". " + choice(winner, actual));
-            ranking.stream()
-                    .filter(node -> !node.equals(winner) && !node.equals(actual))
-                    .forEach(node -> alternatives.add(new Alternative(
-                            node,
-                            "Eligible"
-                                    + disadvantage(node, winner)
-                                            .map(reason -> ", but " + reason)
-                                            .orElse("") + ".")));
+        if (election.decide(service) instanceof Decision.Announce decision) {
+            details.eligibleNodes = decision.ranking();
+            String eligible = Phrases.list(decision.ranking().stream().sorted().toList());
+            details.rules.add("Eligible: " + eligible + ". " + choice(decision, actual) + ".");
+            for (String node : decision.ranking()) {
+                if (!node.equals(decision.winner())
+                        && !node.equals(actual)
+                        && details.others.size() < Details.MAX_ENTRIES) {
+                    details.addAlternative(node, "Eligible" + disadvantage(node, decision.winner()));
+                }
+            }
         }
         if (!election.hasReportedSettings()) {
-            rules.add("The speakers do not report their election settings, so this explanation assumes the defaults.");
+            details.rules.add("The speakers do not report their election settings, so the defaults are assumed.");
         }
         for (Decision.Excluded excluded : election.excluded(service)) {
             excluded.nodes().stream()
                     .filter(node -> !node.equals(actual))
-                    .forEach(node -> alternatives.add(new Alternative(node, "Not eligible: " + excluded.rule() + ".")));
+                    .forEach(node -> details.addAlternative(node, "Not eligible: " + excluded.rule()));
         }
     }
 
-    private String choice(String winner, String actual) {
+    private String choice(Decision.Announce decision, String actual) {
+        String winner = decision.winner();
         if (!actual.isEmpty() && !actual.equals(winner)) {
             return diagnosis.nodes().state(actual) == NodeHealth.State.RESTARTING
-                    ? actual + " keeps the IP while its speaker restarts; " + winner + " is next."
-                    : "The election now prefers " + winner + ", but " + actual + " still reports the announcement.";
+                    ? actual + " keeps the IP while its speaker restarts; " + winner + " is next"
+                    : "The election now prefers " + winner + ", but " + actual + " still reports the announcement";
         }
-        if (ranking.size() == 1) {
-            return "No other node can take over.";
+        if (decision.successor().isEmpty()) {
+            return "No other node can take over";
         }
-        String next = ranking.get(1);
-        Optional<String> disadvantage = disadvantage(next, winner);
-        if (disadvantage.isPresent()) {
-            return winner + " ranks first; " + next + " is next, but " + disadvantage.get() + ".";
+        String next = decision.successor().get();
+        String disadvantage = disadvantage(next, winner);
+        if (!disadvantage.isEmpty()) {
+            return winner + " ranks first; " + next + " is next" + disadvantage;
         }
-        return election.rules().homes()
-                        && service.home()
-                                .filter(home -> home.name().equals(winner))
-                                .isPresent()
+        return election.rules().homes() && service.homeNode().equals(winner)
                 ? "Stays on home node " + winner + " (metallb.io/Home) while that node is eligible; " + next
-                        + " is next."
-                : winner + " was chosen by hash; " + next + " is next.";
+                        + " is next"
+                : winner + " was chosen by hash; " + next + " is next";
     }
 
-    /** Returns why a node ranks behind the winner, unless only the home node or the hash separates them. */
-    private Optional<String> disadvantage(String node, String winner) {
-        // Asks the election whether the node would win as the home node, which outranks only the hash.
-        if (election.rules().homes()
-                && election.decideWithHome(service, node).winnerIfAny().equals(Optional.of(node))) {
-            return Optional.empty();
+    /** Returns a clause on why a node ranks behind the winner, or nothing if the home node or the hash decides. */
+    private String disadvantage(String node, String winner) {
+        // A home node outranks only the hash, so a node that would win as the home node is otherwise equal.
+        boolean hasHomes = election.rules().homes();
+        if (hasHomes && election.decideWithHome(service, node).winnerIfAny().equals(Optional.of(node))) {
+            return "";
         }
-        Endpoints endpoints = snapshot.endpoints().get(service.key());
-        if (election.rules().readyEndpointsFirst()
-                && service.isLocal()
-                && endpoints != null
-                && endpoints.readyNodes().contains(winner)
-                && !endpoints.readyNodes().contains(node)) {
-            return Optional.of("its Pods are terminating");
+        Set<String> ready = endpoints == null || !service.isLocal() ? Set.of() : endpoints.readyNodes();
+        if (election.rules().readyEndpointsFirst() && ready.contains(winner) && !ready.contains(node)) {
+            return ", but its Pods are terminating";
         }
         if (view(node).unschedulable() && !view(winner).unschedulable()) {
-            return Optional.of("it is cordoned");
+            return ", but it is cordoned";
         }
-        if (preference(node) < preference(winner)) {
-            return Optional.of("preferredNodeSelectors give it weight " + preference(node) + " and " + winner
-                    + " weight " + preference(winner));
+        if (weight(node) < weight(winner)) {
+            return ", but preferredNodeSelectors give it weight " + weight(node) + " instead of " + weight(winner);
         }
-        return election.rules().homes()
-                ? Optional.of("it has no interface in the IP's subnet, or it has not been Ready yet")
-                : Optional.empty();
+        return hasHomes ? ", but it has no interface in the IP's subnet, or it has not been Ready yet" : "";
     }
 
-    private int preference(String node) {
+    private int weight(String node) {
         Map<String, String> labels = view(node).labels();
         return election.advertisements(service).stream()
-                .filter(advertisement -> advertisement.selectsNode(labels))
-                .mapToInt(advertisement -> advertisement.preference(labels))
+                .mapToInt(one -> one.selectsNode(labels) ? one.preference(labels) : 0)
                 .sum();
     }
 
     private NodeView view(String node) {
-        return Objects.requireNonNull(snapshot.nodes().get(node), node).view();
+        return Objects.requireNonNull(diagnosis.snapshot().nodes().get(node)).view();
     }
 
-    private void explainBgp(ServiceStatus status) {
-        Endpoints endpoints = snapshot.endpoints().get(service.key());
-        if (endpoints != null && !endpoints.anyServing()) {
-            return;
+    private void explainBgp() {
+        String which = service.isLocal() ? "Every selected node with a ready endpoint" : "Every selected node";
+        details.rules.add(which + " advertises a route, and the routers choose among them.");
+        for (NodeInfo node : diagnosis.snapshot().nodes().values()) {
+            if (!status.routingNodes().contains(node.name())) {
+                BgpModel.Obstacle obstacle = diagnosis.bgp().obstacle(service, node);
+                details.addAlternative(node.name(), "No BGP route: " + obstacle.text());
+            }
         }
-        rules.add("Pool \"" + service.pool() + "\" is advertised by "
-                + Phrases.objects(
-                        "BGPAdvertisement",
-                        diagnosis.bgp().advertisements(service).stream()
-                                .map(Advertisement::name)
-                                .toList())
-                + ".");
-        rules.add("Every selected node " + (service.isLocal() ? "with a ready endpoint " : "")
-                + "advertises a route, and the routers choose among them.");
-        snapshot.nodes().values().stream()
-                .filter(node -> !status.routingNodes().contains(node.name()))
-                .limit(MAX_ALTERNATIVES)
-                .forEach(node -> alternatives.add(new Alternative(
-                        node.name(),
-                        "No BGP route: "
-                                + diagnosis.bgp().obstacle(service, node).text() + ".")));
     }
 }

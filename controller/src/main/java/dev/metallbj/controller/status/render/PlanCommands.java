@@ -15,7 +15,6 @@ import dev.metallbj.election.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** The commands {@code what-if}, {@code move} and {@code spread}. They predict moves, and change nothing. */
@@ -23,205 +22,160 @@ public final class PlanCommands {
     private PlanCommands() {}
 
     /** The data of {@code what-if}: the node's layer 2 Services, and those that it advertises over BGP. */
-    public record WhatIf(String node, List<Successors> moves, List<RemainingRoutes> routes) {}
+    record WhatIf(String node, List<Outcome<String>> moves, List<Outcome<List<String>>> routes) {}
 
-    /** The node that would announce a Service after a drain and after a failure; empty if there would be none. */
-    public record Successors(String service, List<String> addresses, String drained, String dead) {}
-
-    /** The nodes to which routers would send a Service's traffic after a drain and after a failure. */
-    public record RemainingRoutes(String service, List<String> addresses, List<String> drained, List<String> dead) {}
+    /** The node or nodes that would get a Service's traffic after a drain and after a failure; empty if none would. */
+    record Outcome<T>(String service, List<String> addresses, T drained, T dead) {}
 
     /** A Service that would move. {@code from} is empty if it is not announced now. */
-    public record PlannedMove(String service, List<String> addresses, String from, String to) {
-        List<String> cells() {
-            return List.of(service, String.join(",", addresses), from.isEmpty() ? "-" : from, to);
-        }
-    }
+    record Move(String service, List<String> addresses, String from, String to) {}
 
     public static Response whatIf(Diagnosis diagnosis, String node) throws RequestException {
-        DetailsCommands.requireNode(diagnosis, node);
+        RequestException.require("node", node, diagnosis.snapshot().nodes().keySet());
         ElectionModel drained = diagnosis.election().ifDrained(node);
         ElectionModel dead = diagnosis.election().ifDead(node);
-        List<Successors> moves = new ArrayList<>();
-        List<RemainingRoutes> routes = new ArrayList<>();
+        WhatIf result = new WhatIf(node, new ArrayList<>(), new ArrayList<>());
         for (ServiceStatus status : diagnosis.services()) {
             ServiceInfo service = status.service();
             if (status.node().equals(node)) {
-                moves.add(new Successors(
-                        service.key().toString(),
-                        service.addresses(),
-                        drained.decide(service).winnerIfAny().orElse(""),
-                        dead.decide(service).winnerIfAny().orElse("")));
+                String ifDrained = winner(drained.decide(service));
+                result.moves.add(
+                        new Outcome<>(service.name(), service.addresses(), ifDrained, winner(dead.decide(service))));
             }
-            if (status.routingNodes().contains(node)) {
-                List<String> others = status.routingNodes().stream()
-                        .filter(other -> !other.equals(node))
-                        .toList();
+            List<String> others = new ArrayList<>(status.routingNodes());
+            if (others.remove(node)) {
                 // A cordoned node keeps its route at the lowest preference, unless the route needs a local endpoint.
-                routes.add(new RemainingRoutes(
-                        service.key().toString(),
-                        service.addresses(),
-                        others.isEmpty() && !service.isLocal() ? List.of(node) : others,
-                        others));
+                List<String> ifDrained = others.isEmpty() && !service.isLocal() ? List.of(node) : others;
+                result.routes.add(new Outcome<>(service.name(), service.addresses(), ifDrained, others));
             }
         }
-        long stranded = moves.stream()
-                .filter(move -> move.drained().isEmpty() || move.dead().isEmpty())
-                .count();
-        long unrouted = routes.stream().filter(route -> route.dead().isEmpty()).count();
-        List<Block> text = new ArrayList<>();
-        if (!diagnosis.knowsAnnouncements()) {
-            text.add(new Block.Line(Level.UNKNOWN, "The result is incomplete because the announcements are unknown."));
-        } else if (moves.isEmpty() && routes.isEmpty()) {
-            text.add(new Block.Line(Level.OK, "Nothing would move: " + node + " announces no IPs."));
-        }
-        if (!moves.isEmpty()) {
-            text.add(outcome(Phrases.count(moves.size(), "Service") + " would move", stranded, "eligible node"));
-            text.add(Block.Table.of(
-                    "SERVICE,IP,IF DRAINED,IF DEAD",
-                    moves,
-                    move -> List.of(
-                            move.service(),
-                            String.join(",", move.addresses()),
-                            orNone(move.drained()),
-                            orNone(move.dead()))));
-        }
-        if (!routes.isEmpty()) {
-            text.add(outcome(
-                    Phrases.count(routes.size(), "Service") + " would lose the BGP route through " + node,
-                    unrouted,
-                    "other route"));
-            text.add(Block.Table.of(
-                    "SERVICE,IP,ROUTED IF DRAINED,IF DEAD",
-                    routes,
-                    route -> List.of(
-                            route.service(),
-                            String.join(",", route.addresses()),
-                            orNone(Phrases.list(route.drained())),
-                            orNone(Phrases.list(route.dead())))));
-        }
-        return new Response(
-                stranded + unrouted > 0 || !diagnosis.knowsAnnouncements(), new WhatIf(node, moves, routes), text);
+        long stranded =
+                result.moves.stream().filter(move -> move.dead.isEmpty()).count();
+        long unrouted =
+                result.routes.stream().filter(route -> route.dead.isEmpty()).count();
+        return new Response(stranded + unrouted > 0 || !diagnosis.knowsAnnouncements(), result, out -> {
+            if (!diagnosis.knowsAnnouncements()) {
+                out.line("The result is incomplete because the announcements are unknown.");
+            } else if (result.moves.isEmpty() && result.routes.isEmpty()) {
+                out.line(Level.OK, "Nothing would move: " + node + " announces no IPs.");
+            }
+            print(out, result.moves, "would move", stranded, "eligible node");
+            print(out, result.routes, "would lose the BGP route through " + node, unrouted, "other route");
+        });
     }
 
-    private static Block outcome(String text, long lost, String what) {
-        return lost == 0
-                ? new Block.Line(Level.OK, text + ".")
-                : new Block.Line(Level.ERROR, text + "; " + Phrases.number(lost) + " would have no " + what + ".");
+    private static <T> void print(TextPrinter out, List<Outcome<T>> outcomes, String change, long lost, String what) {
+        if (!outcomes.isEmpty()) {
+            String loss = lost == 0 ? "." : "; " + Phrases.number(lost) + " would have no " + what + ".";
+            out.line(
+                    lost == 0 ? Level.OK : Level.ERROR,
+                    Phrases.count(outcomes.size(), "Service") + " " + change + loss);
+        }
+        out.table(outcomes)
+                .column("SERVICE", Outcome::service)
+                .column("IP", Outcome::addresses)
+                .column("IF DRAINED", outcome -> orNone(outcome.drained))
+                .column("IF DEAD", outcome -> orNone(outcome.dead))
+                .print();
     }
 
-    private static String orNone(String nodes) {
-        return nodes.isEmpty() ? "none" : nodes;
+    private static Object orNone(Object nodes) {
+        return nodes.equals("") || nodes.equals(List.of()) ? "none" : nodes;
     }
 
-    /**
-     * Checks that a Service can move to a node, and returns the kubectl arguments that move it.
-     *
-     * @param asPlan whether the text lists the Services that would move instead
-     */
+    private static String winner(Decision decision) {
+        return decision.winnerIfAny().orElse("");
+    }
+
+    /** Checks that a Service can move. Prints the kubectl arguments that move it or, as a plan, what would move. */
     public static Response move(Diagnosis diagnosis, ServiceKey key, String node, boolean asPlan)
             throws RequestException {
         ServiceInfo service = DetailsCommands.requireService(diagnosis, key).service();
-        DetailsCommands.requireNode(diagnosis, node);
-        Optional<String> obstacle = obstacle(diagnosis, service, node);
-        if (obstacle.isPresent()) {
-            return new Response(
-                    true,
-                    List.of(),
-                    List.of(new Block.Line(Level.ERROR, key + " cannot move to " + node + ": " + obstacle.get())));
+        RequestException.require("node", node, diagnosis.snapshot().nodes().keySet());
+        String obstacle = obstacle(diagnosis, service, node);
+        if (!obstacle.isEmpty()) {
+            return failure(key + " cannot move to " + node + ": " + obstacle);
         }
-        List<String> command = List.of("annotate service " + key.name() + " -n " + key.namespace() + " --overwrite "
-                + HomeNode.ANNOTATION + "=" + node);
-        return new Response(
-                false, command, List.of(asPlan ? plan(moves(diagnosis, service, node)) : new Block.Plain(command)));
+        String command = "annotate service " + key.name() + " -n " + key.namespace() + " --overwrite "
+                + HomeNode.ANNOTATION + "=" + node;
+        List<Move> moves = moves(diagnosis, service, node);
+        return new Response(false, List.of(command), asPlan ? out -> printPlan(out, moves) : out -> out.line(command));
     }
 
-    private static Optional<String> obstacle(Diagnosis diagnosis, ServiceInfo service, String node) {
+    private static String obstacle(Diagnosis diagnosis, ServiceInfo service, String node) {
+        ElectionModel election = diagnosis.election();
         if (service.addresses().isEmpty()) {
-            return Optional.of("it has no IP yet");
+            return "it has no IP yet";
         }
         if (diagnosis.bgp().isOnlyProtocol(service)) {
-            return Optional.of("it uses only BGP, where the routers choose the node");
+            return "it uses only BGP, where the routers choose the node";
         }
-        return diagnosis.election().excluded(service).stream()
-                .filter(excluded -> excluded.nodes().contains(node))
-                .map(excluded -> excluded.rule().toString())
-                .findFirst()
-                .or(() -> switch (diagnosis.election().decideWithHome(service, node)) {
-                    case Decision.Announce decision when decision.winner().equals(node) -> Optional.empty();
-                    case Decision.Announce decision ->
-                        Optional.of(
-                                diagnosis.election().rules().homes()
-                                        ? "other election rules take precedence, and they prefer " + decision.winner()
-                                        : "the rule set in use does not support home nodes");
-                    // The new home takes effect when the Service has endpoints or an advertisement.
-                    case Decision.Nobody _ -> Optional.empty();
-                });
+        for (Decision.Excluded excluded : election.excluded(service)) {
+            if (excluded.nodes().contains(node)) {
+                return excluded.rule().toString();
+            }
+        }
+        // Without any winner, the new home takes effect when the Service has endpoints and an advertisement.
+        String winner = winner(election.decideWithHome(service, node));
+        if (winner.isEmpty() || winner.equals(node)) {
+            return "";
+        }
+        return election.rules().homes()
+                ? "other election rules take precedence, and they prefer " + winner
+                : "the rule set in use does not support home nodes";
     }
 
-    /**
-     * Predicts the moves after a new home node is requested for each Service, in name order, by running the controller's
-     * own choice of home nodes.
-     *
-     * @param namespace empty for all namespaces
-     */
+    /** Runs the controller's choice of home nodes for each Service of a namespace, or of all, in name order. */
     public static Response spread(Diagnosis diagnosis, String namespace, boolean asPlan) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         if (snapshot.announcers().isEmpty() || !diagnosis.knowsAnnouncements()) {
-            return new Response(
-                    true,
-                    new Response.Items<>(List.of()),
-                    List.of(new Block.Line(
-                            Level.ERROR,
-                            "Cannot predict the moves because the nodes or the announcements are unknown.")));
+            return failure("Cannot predict the moves because the nodes or the announcements are unknown.");
         }
         Candidates candidates =
                 new Candidates(snapshot.config().pools(), snapshot.announcers().get());
-        List<ServiceInfo> services = snapshot.services().stream()
-                .filter(service -> service.home().isPresent() && !service.ips().isEmpty())
-                .toList();
+        List<ServiceInfo> services = new ArrayList<>(snapshot.services());
+        services.removeIf(service -> service.home().isEmpty() || service.ips().isEmpty());
         HomeTable homes = new HomeTable();
-        services.forEach(
-                service -> homes.put(service.ips(), service.home().orElseThrow().name()));
-        Map<String, PlannedMove> moves = new TreeMap<>();
+        services.forEach(service -> homes.put(service.ips(), service.homeNode()));
+        services.removeIf(service -> !service.isIn(namespace));
+        Map<String, Move> moves = new TreeMap<>();
         for (ServiceInfo service : services) {
-            if (namespace.isEmpty() || service.key().namespace().equals(namespace)) {
-                Optional<String> present = homes.of(service.ips());
-                homes.fewest(candidates.of(service.pool(), service.labels()), service.ips(), present)
-                        .ifPresent(home -> {
-                            homes.put(service.ips(), home);
-                            diagnosis
-                                    .election()
-                                    .sharing(service)
-                                    .forEach(sharer -> moves.remove(sharer.key().toString()));
-                            moves(diagnosis, service, home).forEach(move -> moves.put(move.service(), move));
-                        });
-            }
+            List<String> nodes = candidates.of(service.pool(), service.labels());
+            homes.fewest(nodes, service.ips(), homes.of(service.ips())).ifPresent(home -> {
+                homes.put(service.ips(), home);
+                diagnosis.election().sharing(service).forEach(sharer -> moves.remove(sharer.name()));
+                moves(diagnosis, service, home).forEach(move -> moves.put(move.service, move));
+            });
         }
-        List<PlannedMove> plan = List.copyOf(moves.values());
-        Block text = asPlan
-                ? plan(plan)
-                : plan.isEmpty()
-                        ? new Block.Line(Level.OK, "No IP would move.")
-                        : Block.Table.of("SERVICE,IP,FROM,TO", plan, PlannedMove::cells);
-        return new Response(false, new Response.Items<>(plan), List.of(text));
+        List<Move> plan = List.copyOf(moves.values());
+        return new Response(false, new Response.Items<>(plan), out -> {
+            out.paragraph(asPlan ? "" : Phrases.count(plan.size(), "Service") + " would move.");
+            printPlan(out, plan);
+        });
     }
 
     /** Returns the Services that change their node if the IPs of this Service get the given home node. */
-    private static List<PlannedMove> moves(Diagnosis diagnosis, ServiceInfo service, String home) {
-        String target =
-                diagnosis.election().decideWithHome(service, home).winnerIfAny().orElse("");
-        return diagnosis.election().sharing(service).stream()
-                .map(sharer -> new PlannedMove(
-                        sharer.key().toString(),
-                        sharer.addresses(),
-                        diagnosis.service(sharer.key()).map(ServiceStatus::node).orElse(""),
-                        target))
-                .filter(move -> !target.isEmpty() && !move.from().equals(target))
-                .toList();
+    private static List<Move> moves(Diagnosis diagnosis, ServiceInfo service, String home) {
+        String target = winner(diagnosis.election().decideWithHome(service, home));
+        List<Move> moves = new ArrayList<>();
+        for (ServiceInfo sharer : diagnosis.election().sharing(service)) {
+            String from = diagnosis.service(sharer.key()).orElseThrow().node();
+            if (!target.isEmpty() && !target.equals(from)) {
+                moves.add(new Move(sharer.name(), sharer.addresses(), from, target));
+            }
+        }
+        return moves;
     }
 
-    private static Block plan(List<PlannedMove> moves) {
-        return new Block.Plain(Response.lazily(moves, move -> String.join(" ", move.cells())));
+    /** The plugin parses these lines. */
+    private static void printPlan(TextPrinter out, List<Move> moves) {
+        for (Move move : moves) {
+            String from = move.from.isEmpty() ? "-" : move.from;
+            out.line(String.join(" ", move.service, String.join(",", move.addresses), from, move.to));
+        }
+    }
+
+    private static Response failure(String message) {
+        return new Response(true, List.of(), out -> out.line(Level.ERROR, message));
     }
 }

@@ -22,10 +22,12 @@ public final class RequestException extends Exception {
         return new RequestException(message, true);
     }
 
-    /** Returns the exception for a name that is not among the existing ones. */
-    static RequestException notFound(String kind, String name, Collection<String> existing) {
-        return notFound(kind + " \"" + name + "\" not found"
-                + (existing.isEmpty() ? "" : "; the " + kind + "s are " + Phrases.and(existing)));
+    /** Throws an exception that lists the existing names, unless the name is among them. */
+    static void require(String kind, String name, Collection<String> existing) throws RequestException {
+        if (!existing.contains(name)) {
+            String others = existing.isEmpty() ? "" : "; the " + kind + "s are " + Phrases.and(existing);
+            throw notFound(kind + " \"" + name + "\" not found" + others);
+        }
     }
 
     public boolean isNotFound() {

@@ -2,6 +2,7 @@ package dev.metallbj.controller.status.render;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -9,8 +10,9 @@ import java.util.function.Function;
  *
  * @param isFailure whether the plugin exits with 1
  * @param data the value to serialize for JSON and YAML
+ * @param text prints the response for a terminal
  */
-public record Response(boolean isFailure, Object data, List<Block> text) {
+public record Response(boolean isFailure, Object data, Consumer<TextPrinter> text) {
     /** The data of a list command. */
     public record Items<T>(List<T> items) {}
 

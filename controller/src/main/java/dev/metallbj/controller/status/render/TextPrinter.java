@@ -4,13 +4,14 @@ import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.text.Unseen;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Formats blocks as lines for a terminal. Control characters are escaped, because the text may come from any user. */
+/** Prints lines for a terminal. Control characters are escaped, because the text may come from any user. */
 public final class TextPrinter {
     private static final int COLUMN_GAP = 3;
 
@@ -19,79 +20,108 @@ public final class TextPrinter {
     private final Consumer<String> output;
     private boolean isFirst = true;
 
-    /** @param output receives each line, without a line break */
+    /** Creates a printer that passes each line to {@code output}, without a line break. */
     public TextPrinter(boolean hasColor, boolean isWide, Consumer<String> output) {
         this.hasColor = hasColor;
         this.isWide = isWide;
         this.output = output;
     }
 
-    public void print(List<Block> blocks) {
-        for (Block block : blocks) {
-            switch (block) {
-                case Block.Line line -> emit(colored(line.level(), Unseen.escaped(line.text())));
-                case Block.Plain plain -> plain.lines().forEach(line -> emit(Unseen.escaped(line)));
-                case Block.Problems problems -> {
-                    if (!problems.heading().isEmpty() && !problems.problems().isEmpty()) {
-                        heading(problems.heading());
-                    }
-                    problems.problems().forEach(this::print);
-                }
-                case Block.Section section -> {
-                    if (!section.lines().isEmpty()) {
-                        heading(section.heading());
-                    }
-                    section.lines().forEach(line -> emit("  " + Unseen.escaped(line)));
-                }
-                case Block.Table table -> print(table);
+    void line(String text) {
+        emit(Unseen.escaped(text));
+    }
+
+    void line(Level level, String text) {
+        emit(colored(level, Unseen.escaped(text)));
+    }
+
+    /** Prints a line after a blank line, unless it is empty. */
+    void paragraph(String text) {
+        if (!text.isEmpty()) {
+            separate();
+            line(text);
+        }
+    }
+
+    /** Prints indented lines under a heading, if there are any. */
+    <T> void section(String heading, List<T> items, Function<T, String> format) {
+        paragraph(items.isEmpty() ? "" : heading);
+        items.forEach(item -> line("  " + format.apply(item)));
+    }
+
+    void problems(List<Problem> problems) {
+        for (Problem problem : problems) {
+            String label = problem.level().name();
+            String indent = " ".repeat(label.length() + 2);
+            emit(colored(problem.level(), label) + "  " + Unseen.escaped(problem.text()));
+            line(indent + "Fix: " + problem.remedy());
+            if (problem.serviceCount() > 0) {
+                line(indent + "Services: " + Phrases.list(problem.services(), problem.serviceCount()));
             }
         }
     }
 
-    private void print(Problem problem) {
-        String label = problem.level().name();
-        String indent = " ".repeat(label.length() + 2);
-        emit(colored(problem.level(), label) + "  " + Unseen.escaped(problem.text()));
-        emit(indent + "Fix: " + Unseen.escaped(problem.remedy()));
-        if (problem.serviceCount() > 0) {
-            emit(indent + "Services: " + Phrases.list(problem.services(), problem.serviceCount()));
+    <T> Table<T> table(List<T> rows) {
+        return new Table<>(rows);
+    }
+
+    /** A table in the style of kubectl. A cell may be any value, a list or an {@link Optional}. */
+    final class Table<T> {
+        private final List<T> rows;
+        private final List<String> names = new ArrayList<>();
+        private final List<Function<T, ?>> cells = new ArrayList<>();
+
+        private Table(List<T> rows) {
+            this.rows = rows;
+        }
+
+        Table<T> column(String name, Function<T, ?> cell) {
+            names.add(name);
+            cells.add(cell);
+            return this;
+        }
+
+        /** Adds a column that only {@code -o wide} shows. */
+        Table<T> wide(String name, Function<T, ?> cell) {
+            return isWide ? column(name, cell) : this;
+        }
+
+        /** Prints the table, if it has rows. */
+        void print() {
+            if (rows.isEmpty()) {
+                return;
+            }
+            List<List<String>> lines = Response.lazily(rows, this::format);
+            int[] widths = names.stream().mapToInt(String::length).toArray();
+            lines.forEach(line ->
+                    Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
+            separate();
+            print(names, widths);
+            lines.forEach(line -> print(line, widths));
+        }
+
+        private List<String> format(T row) {
+            return cells.stream().map(cell -> cell(cell.apply(row))).toList();
+        }
+
+        private void print(List<String> row, int[] widths) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length - 1; i++) {
+                String cell = row.get(i);
+                line.append(cell).repeat(' ', widths[i] - cell.length() + COLUMN_GAP);
+            }
+            emit(line + row.getLast());
         }
     }
 
-    private void print(Block.Table table) {
-        if (table.rows().isEmpty()) {
-            return;
-        }
-        int[] widths = new int[isWide ? table.columns().size() : table.narrow()];
-        Arrays.setAll(widths, i -> table.columns().get(i).length());
-        for (List<String> row : table.rows()) {
-            Arrays.setAll(widths, i -> Math.max(widths[i], cell(row.get(i)).length()));
-        }
-        heading("");
-        printRow(table.columns(), widths);
-        table.rows().forEach(row -> printRow(row, widths));
-    }
-
-    private void printRow(List<String> row, int[] widths) {
-        StringBuilder line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            String cell = cell(row.get(i));
-            line.append(cell).repeat(' ', i == widths.length - 1 ? 0 : widths[i] - cell.length() + COLUMN_GAP);
-        }
-        emit(line.toString());
-    }
-
-    private static String cell(String text) {
+    private static String cell(Object value) {
+        String text = switch (value) {
+            case Optional<?> optional -> optional.map(TextPrinter::cell).orElse("");
+            case List<?> list ->
+                Phrases.list(Response.lazily(list, String::valueOf)).replace(", ", ",");
+            default -> value.toString();
+        };
         return text.isEmpty() ? "-" : Unseen.escaped(text);
-    }
-
-    private void heading(String heading) {
-        if (!isFirst) {
-            emit("");
-        }
-        if (!heading.isEmpty()) {
-            emit(heading);
-        }
     }
 
     private String colored(Level level, String text) {
@@ -104,17 +134,14 @@ public final class TextPrinter {
         return hasColor ? "\u001b[" + color + "m" + text + "\u001b[0m" : text;
     }
 
+    private void separate() {
+        if (!isFirst) {
+            emit("");
+        }
+    }
+
     private void emit(String line) {
         isFirst = false;
         output.accept(line);
-    }
-
-    /** Formats an age as kubectl does: {@code 45s}, {@code 5m}, {@code 3h} or {@code 12d}. */
-    static String age(Instant since, Instant now) {
-        Duration age = Duration.between(since, now);
-        if (age.toMinutes() < 2) {
-            return Math.max(0, age.toSeconds()) + "s";
-        }
-        return age.toHours() < 2 ? age.toMinutes() + "m" : age.toDays() < 2 ? age.toHours() + "h" : age.toDays() + "d";
     }
 }

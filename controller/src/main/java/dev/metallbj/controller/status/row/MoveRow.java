@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * An entry of the history: a Service moved to a node, or its announcement was withdrawn.
@@ -40,34 +39,19 @@ public record MoveRow(
         List<MoveRow> rows = new ArrayList<>();
         for (EventInfo event : events.reversed()) {
             String service = event.object();
-            Optional<MoveRow> previous = Optional.ofNullable(latest.get(service));
+            Instant time = event.time();
+            List<String> ips = addresses(snapshot, service);
+            MoveRow previous = latest.get(service);
+            boolean isRepeated = previous != null && previous.text.equals(event.message());
             if (event.move().isPresent()) {
                 EventInfo.NodeChange move = event.move().get();
-                Instant start = Objects.requireNonNullElse(outageStart.remove(service), event.time());
-                long silent = Math.max(
-                        move.silentMillis(),
-                        Duration.between(start, event.time()).toMillis());
-                rows.add(new MoveRow(
-                        event.time(),
-                        service,
-                        addresses(snapshot, service),
-                        move.from(),
-                        move.to(),
-                        move.cause(),
-                        silent,
-                        ""));
-            } else if (event.reason().equals("announceFailed")
-                    && previous.filter(row -> row.text.equals(event.message())).isEmpty()) {
-                outageStart.putIfAbsent(service, event.time());
-                rows.add(new MoveRow(
-                        event.time(),
-                        service,
-                        addresses(snapshot, service),
-                        previous.map(MoveRow::to).orElse(""),
-                        "",
-                        "withdrawn",
-                        0,
-                        event.message()));
+                Duration outage = Duration.between(Objects.requireNonNullElse(outageStart.remove(service), time), time);
+                long millis = Math.max(move.silentMillis(), outage.toMillis());
+                rows.add(new MoveRow(time, service, ips, move.from(), move.to(), move.cause(), millis, ""));
+            } else if (event.reason().equals("announceFailed") && !isRepeated) {
+                outageStart.putIfAbsent(service, time);
+                String from = previous == null ? "" : previous.to;
+                rows.add(new MoveRow(time, service, ips, from, "", "withdrawn", 0, event.message()));
             } else {
                 continue;
             }

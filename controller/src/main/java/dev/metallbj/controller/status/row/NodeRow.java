@@ -66,16 +66,9 @@ public record NodeRow(
         ClusterSnapshot snapshot = diagnosis.snapshot();
         Optional<SpeakerReport> report = Optional.ofNullable(snapshot.reports().get(node.name()));
         Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
-                .map(pod -> new Speaker(
-                        pod.pod(),
-                        report.map(SpeakerReport::version)
-                                .filter(version -> !version.isEmpty())
-                                .orElse(pod.version()),
-                        pod.isReady()));
+                .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady()));
         List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
-        List<Problem> problems = diagnosis.problems().stream()
-                .filter(problem -> concerns(problem, node.name(), report, sessions))
-                .toList();
+        List<Problem> problems = diagnosis.problems(problem -> concerns(problem, node.name(), report, sessions));
         Condition condition = condition(diagnosis, node, addresses);
         return new NodeRow(
                 node.name(),
@@ -123,7 +116,7 @@ public record NodeRow(
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<List<LabelSelector>> selectors = Stream.concat(
                         snapshot.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
-                        snapshot.onDemand().bgp().advertisements().stream().map(Advertisement::nodeSelectors))
+                        snapshot.bgp().advertisements().stream().map(Advertisement::nodeSelectors))
                 .toList();
         if (!node.isReady()) {
             return new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
@@ -138,10 +131,7 @@ public record NodeRow(
         if (node.view().isExcludedByLabel() && !diagnosis.nodes().ignoresExcludeLabel()) {
             return new Condition("Excluded", false, Level.OK, "It has the label " + NodeView.EXCLUDE_LABEL + ".");
         }
-        if (!selectors.isEmpty()
-                && selectors.stream()
-                        .noneMatch(
-                                one -> LabelSelector.anyOrNone(one, node.view().labels()))) {
+        if (!selectors.isEmpty() && !node.matchesAny(selectors)) {
             return new Condition("NotSelected", false, Level.OK, "No advertisement selects it.");
         }
         return node.view().unschedulable()

@@ -47,7 +47,8 @@ public record PeerRow(
         List<SessionChange> changes = SessionChange.all(diagnosis.snapshot());
         List<PeerRow> rows = new ArrayList<>();
         diagnosis.bgp().sessionsByPeer().forEach((peer, sessions) -> {
-            List<Problem> problems = diagnosis.problemsOf(ObjectName.peer(peer));
+            List<Problem> problems =
+                    diagnosis.problems(problem -> ObjectName.peer(peer).equals(problem.about()));
             int established = (int) sessions.stream().filter(Session::isUp).count();
             rows.add(new PeerRow(
                     peer,

@@ -48,13 +48,12 @@ public record PoolRow(
         List<ObjectName> advertisements = Stream.concat(
                         snapshot.config().advertisementsOf(pool.name()).stream()
                                 .map(one -> new ObjectName("L2Advertisement", one.name())),
-                        snapshot.onDemand().bgp().advertisementsOf(pool.name()).stream()
+                        snapshot.bgp().advertisementsOf(pool.name()).stream()
                                 .map(one -> new ObjectName("BGPAdvertisement", one.name())))
                 .toList();
-        List<Problem> problems = diagnosis.problems().stream()
-                .filter(problem -> problem.about().equals(ObjectName.pool(pool.name()))
-                        || advertisements.contains(problem.about()))
-                .toList();
+        ObjectName about = ObjectName.pool(pool.name());
+        List<Problem> problems =
+                diagnosis.problems(one -> one.about().equals(about) || advertisements.contains(one.about()));
         int pending = problems.stream()
                 .filter(problem -> problem.code() == ProblemCode.POOL_EXHAUSTED)
                 .mapToInt(Problem::serviceCount)

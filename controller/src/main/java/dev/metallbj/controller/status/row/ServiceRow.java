@@ -1,6 +1,5 @@
 package dev.metallbj.controller.status.row;
 
-import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
@@ -47,7 +46,7 @@ public record ServiceRow(
                         .filter(one -> status.isBlocked() || one.level() == status.level())
                         .findFirst();
         return new ServiceRow(
-                service.key().toString(),
+                service.name(),
                 status.level(),
                 status.state(),
                 service.addresses(),
@@ -55,7 +54,7 @@ public record ServiceRow(
                 status.node(),
                 status.announcement().map(OnDemandState.Announcement::links).orElse(List.of()),
                 status.announcement().map(OnDemandState.Announcement::since),
-                service.home().map(HomeNode::name).orElse(""),
+                service.homeNode(),
                 status.routingNodes(),
                 cause.map(Cause::text).orElse(""),
                 cause.map(Cause::remedy).orElse(""),
@@ -72,5 +71,10 @@ public record ServiceRow(
                 cause.isEmpty()
                         ? List.of()
                         : status.causes().stream().map(Cause::id).distinct().toList());
+    }
+
+    /** Returns the interfaces for display. */
+    public String describeLinks() {
+        return links.isEmpty() && !node.isEmpty() ? "all" : String.join(",", links);
     }
 }

@@ -46,50 +46,35 @@ public record Summary(Level level, String headline) {
         int assigned = ips.count("assigned");
         int pending = services.getOrDefault(State.WAITING, 0);
         int unknown = services.getOrDefault(State.UNKNOWN, 0);
-        StringBuilder headline = new StringBuilder(
-                assigned == 0
-                        ? "No IPs assigned"
-                        : diagnosis.knowsAnnouncements()
-                                ? Phrases.number(ips.count(State.ANNOUNCED)) + " of " + Phrases.count(assigned, "IP")
-                                        + " announced"
-                                : Phrases.count(assigned, "IP") + " assigned, announcements unknown");
-        // Problems that have their own phrase below are not counted again.
-        List<Problem> others = diagnosis.problems().stream()
-                .filter(problem -> problem.code() != ProblemCode.NO_ENDPOINTS
-                        && !(problem.code().check() == Check.ALLOCATION && problem.level() == Level.ERROR))
-                .toList();
-        for (Level level : List.of(Level.ERROR, Level.WARNING)) {
-            append(
-                    headline,
-                    ", ",
-                    others.stream().filter(problem -> problem.level() == level).count(),
-                    level.toString(),
-                    level + "s");
+        boolean isKnown = diagnosis.knowsAnnouncements();
+        String total = Phrases.count(assigned, "IP");
+        String announced = isKnown
+                ? Phrases.number(ips.count(State.ANNOUNCED)) + " of " + total + " announced"
+                : total + " assigned, announcements unknown";
+        int errors = 0;
+        int warnings = 0;
+        int withoutEndpoints = 0;
+        // Pending Services and missing endpoints have their own phrases, and are not counted again.
+        for (Problem problem : diagnosis.problems()) {
+            if (problem.code() == ProblemCode.NO_ENDPOINTS) {
+                withoutEndpoints = problem.serviceCount();
+            } else if (problem.level() == Level.WARNING) {
+                warnings++;
+            } else if (problem.code().check() != Check.ALLOCATION) {
+                errors++;
+            }
         }
-        append(headline, "; ", pending, "Service is pending", "Services are pending");
-        append(
-                headline,
-                "; ",
-                diagnosis.problems().stream()
-                        .filter(problem -> problem.code() == ProblemCode.NO_ENDPOINTS)
-                        .mapToInt(Problem::serviceCount)
-                        .sum(),
-                "Service has no ready endpoints",
-                "Services have no ready endpoints");
-        append(
-                headline,
-                "; ",
-                diagnosis.knowsAnnouncements() ? unknown : 0,
-                "Service is waiting for a speaker's report",
-                "Services are waiting for a speaker's report");
-        boolean isCertain = diagnosis.knowsAnnouncements() && unknown == 0 && pending == 0;
-        return new Summary(
-                Problem.worst(diagnosis.problems()).worse(isCertain ? Level.OK : Level.UNKNOWN), headline.toString());
+        String headline = (assigned == 0 ? "No IPs assigned" : announced)
+                + (errors == 0 ? "" : ", " + Phrases.count(errors, "error"))
+                + (warnings == 0 ? "" : ", " + Phrases.count(warnings, "warning"))
+                + services(pending, "is", "are", "pending")
+                + services(withoutEndpoints, "has", "have", "no ready endpoints")
+                + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report");
+        boolean isCertain = isKnown && unknown == 0 && pending == 0;
+        return new Summary(Problem.worst(diagnosis.problems()).worse(isCertain ? Level.OK : Level.UNKNOWN), headline);
     }
 
-    private static void append(StringBuilder headline, String separator, long count, String singular, String plural) {
-        if (count > 0) {
-            headline.append(separator).append(Phrases.count(count, singular, plural));
-        }
+    private static String services(int count, String singular, String plural, String rest) {
+        return count == 0 ? "" : "; " + Phrases.count(count, "Service " + singular, "Services " + plural) + " " + rest;
     }
 }

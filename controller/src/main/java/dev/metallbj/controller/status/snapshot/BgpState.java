@@ -48,6 +48,10 @@ public record BgpState(
     /** A node's route to a Service, with the BGPPeers that it is for. The component names are JSON fields. */
     public record Route(String node, List<String> peers) {}
 
+    public boolean isUsed() {
+        return !peers.isEmpty() || !advertisements.isEmpty();
+    }
+
     /** Returns the advertisements that select the pool. */
     public List<Advertisement> advertisementsOf(String pool) {
         return advertisements.stream()

@@ -2,6 +2,7 @@ package dev.metallbj.controller.status.snapshot;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.ImageProcessors;
@@ -10,6 +11,7 @@ import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +59,15 @@ public record ClusterSnapshot(
         public String name() {
             return view.name();
         }
+
+        public Map<String, String> labels() {
+            return view.labels();
+        }
+
+        /** Returns whether the {@code nodeSelectors} of at least one advertisement select this node. */
+        public boolean matchesAny(List<List<LabelSelector>> nodeSelectors) {
+            return nodeSelectors.stream().anyMatch(selectors -> LabelSelector.anyOrNone(selectors, labels()));
+        }
     }
 
     /** The counters in a pool's status. {@link Long#MAX_VALUE} means that many or more. */
@@ -69,18 +80,7 @@ public record ClusterSnapshot(
 
     /** Returns the position of a Service in {@link #services}, or a negative number if it is not there. */
     public int indexOf(ServiceKey key) {
-        int low = 0;
-        int high = services.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            int order = services.get(middle).key().compareTo(key);
-            if (order == 0) {
-                return middle;
-            }
-            low = order < 0 ? middle + 1 : low;
-            high = order < 0 ? high : middle;
-        }
-        return -1;
+        return Collections.binarySearch(services, ServiceInfo.of(key, List.of(), ""), ServiceInfo.ORDER);
     }
 
     public Optional<ServiceInfo> service(ServiceKey key) {
@@ -95,6 +95,16 @@ public record ClusterSnapshot(
     /** Returns whether at least {@code duration} has passed since the given time. */
     public boolean hasElapsed(Instant since, Duration duration) {
         return !since.plus(duration).isAfter(time);
+    }
+
+    public BgpState bgp() {
+        return onDemand.bgp();
+    }
+
+    /** Returns the version that a speaker reports, or else that of its Pod. May be empty. */
+    public String version(SpeakerInfo speaker) {
+        SpeakerReport report = reports.get(speaker.node());
+        return report == null || report.version().isEmpty() ? speaker.version() : report.version();
     }
 
     /** Returns the interfaces that the node's speaker reports. */

@@ -26,4 +26,10 @@ public record EventInfo(
      * @param silentMillis how long no node announced the Service
      */
     public record NodeChange(String from, String to, String cause, long silentMillis) {}
+
+    public boolean isFailoverFrom(String node) {
+        return move.isPresent()
+                && move.get().from.equals(node)
+                && move.get().cause.equals("failover");
+    }
 }

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param isWatched false if none of it was read, as for the metric
  * @param announcements the ServiceL2Statuses of each Service; there are several during a move
  * @param events the speakers' recent Events, newest first
- * @param rejectedWrites the latest {@code StatusUpdateRejected} Event of each Service, by {@code namespace/name}
  * @param gaps the data that is missing from the snapshot
  */
 public record OnDemandState(
@@ -20,11 +19,10 @@ public record OnDemandState(
         Map<ServiceKey, List<Announcement>> announcements,
         BgpState bgp,
         List<EventInfo> events,
-        Map<String, EventInfo> rejectedWrites,
         Polled polled,
         List<DataGap> gaps) {
     public static final OnDemandState NOT_WATCHED =
-            new OnDemandState(false, Map.of(), BgpState.NONE, List.of(), Map.of(), Polled.NOTHING, List.of());
+            new OnDemandState(false, Map.of(), BgpState.NONE, List.of(), Polled.NOTHING, List.of());
 
     /**
      * A ServiceL2Status.

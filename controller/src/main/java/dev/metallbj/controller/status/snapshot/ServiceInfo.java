@@ -4,6 +4,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,13 +30,47 @@ public record ServiceInfo(
         boolean sharesIp,
         List<String> unknownAnnotations,
         Optional<Shortfall> shortfall) {
+    public static final Comparator<ServiceInfo> ORDER = Comparator.comparing(ServiceInfo::key);
 
     /**
-     * The condition {@code metallb.io/Assigned} of a Service that lacks an IP.
+     * Why a Service lacks an IP: its condition {@code metallb.io/Assigned}, or the API server's rejection of it.
      *
      * @param requestedPool the value of {@code metallb.io/address-pool}; empty if it is not set
      */
-    public record Shortfall(String reason, String message, Instant since, String requestedPool) {}
+    public record Shortfall(String reason, String message, String requestedPool) {
+        public static final String WRITE_REJECTED = "WriteRejected";
+    }
+
+    /** Creates a Service without any options, to look up a key or to test a pool. */
+    public static ServiceInfo of(ServiceKey key, List<String> addresses, String pool) {
+        List<String> none = List.of();
+        return new ServiceInfo(
+                key,
+                Instant.EPOCH,
+                Map.of(),
+                addresses,
+                pool,
+                none,
+                Optional.empty(),
+                false,
+                false,
+                none,
+                Optional.empty());
+    }
+
+    /** Returns {@code namespace/name}. */
+    public String name() {
+        return key.toString();
+    }
+
+    /** Returns whether the Service is in this namespace. An empty string matches all namespaces. */
+    public boolean isIn(String namespace) {
+        return namespace.isEmpty() || namespace.equals(key.namespace());
+    }
+
+    public String homeNode() {
+        return home.map(HomeNode::name).orElse("");
+    }
 
     public List<IpAddress> ips() {
         return addresses.stream()
