@@ -3,7 +3,7 @@ package dev.metallbj.controller.status;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.collect.EndpointCache;
-import dev.metallbj.controller.status.collect.EventReader;
+import dev.metallbj.controller.status.collect.EventObject;
 import dev.metallbj.controller.status.collect.OnDemandWatches;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
 import dev.metallbj.controller.status.render.Overview;
@@ -15,6 +15,7 @@ import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,11 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
 
     @Override
     public List<EventInfo> events(ServiceKey service) {
-        return new EventReader(client).read(service);
+        try {
+            return EventObject.list(client, service);
+        } catch (KubernetesClientException e) {
+            return List.of(); // the diagnosis reports a missing permission or an unreachable API server
+        }
     }
 
     @Override

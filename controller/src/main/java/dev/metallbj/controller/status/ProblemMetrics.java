@@ -7,10 +7,11 @@ import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ public final class ProblemMetrics {
 
     private final SnapshotCollector collector;
     private final GaugeFamily gauge;
-    private Set<List<String>> series = Set.of();
+    private Set<List<String>> series = new HashSet<>();
     private Map<Object, Instant> observedSince = Map.of();
     private long version;
     private long expiresAt = System.nanoTime();
@@ -59,15 +60,11 @@ public final class ProblemMetrics {
 
     private void update() {
         Diagnosis diagnosis = Diagnosis.of(collector.collect(_ -> OnDemandState.NOT_WATCHED), observedSince);
-        Map<List<String>, Long> counts = diagnosis.problems().stream()
-                .collect(Collectors.groupingBy(
-                        problem -> List.of(
-                                problem.code().toString(), problem.level().toString()),
-                        Collectors.counting()));
+        Map<List<String>, Long> counts = new HashMap<>();
+        diagnosis.problems().forEach(one -> counts.merge(List.of("" + one.code(), "" + one.level()), 1L, Long::sum));
+        series.removeAll(counts.keySet());
+        series.forEach(labels -> gauge.remove(labels.toArray(String[]::new)));
         counts.forEach((labels, count) -> gauge.set(count, labels.toArray(String[]::new)));
-        series.stream()
-                .filter(labels -> !counts.containsKey(labels))
-                .forEach(labels -> gauge.remove(labels.toArray(String[]::new)));
         series = counts.keySet();
         observedSince = diagnosis.observedSince();
     }

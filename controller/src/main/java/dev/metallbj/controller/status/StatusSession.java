@@ -28,6 +28,8 @@ final class StatusSession implements AutoCloseable {
     /** After a refresh, the page waits this many times as long as it took. That bounds the CPU share in a large cluster. */
     private static final int PAUSE_FACTOR = 3;
 
+    private static final int IDLE_PAUSE_FACTOR = 20;
+
     private final SnapshotCollector collector;
     private final OnDemandWatches watches;
     private final Instant opened = Instant.now();
@@ -61,7 +63,8 @@ final class StatusSession implements AutoCloseable {
                 long end = System.nanoTime();
                 boolean isQuiet = unannounced.isEmpty() && observedSince.isEmpty();
                 earliestRefresh = end + Math.min(PAUSE_FACTOR * (end - start), IDLE_REFRESH_INTERVAL.toNanos());
-                latestRefresh = end + (isQuiet ? IDLE_REFRESH_INTERVAL : UNHEALTHY_REFRESH_INTERVAL).toNanos();
+                long idlePause = Math.max(IDLE_REFRESH_INTERVAL.toNanos(), IDLE_PAUSE_FACTOR * (end - start));
+                latestRefresh = end + (isQuiet ? idlePause : UNHEALTHY_REFRESH_INTERVAL.toNanos());
             }
             return tracker.since(revision, Instant.now().truncatedTo(ChronoUnit.MILLIS));
         }

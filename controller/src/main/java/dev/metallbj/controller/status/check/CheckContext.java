@@ -95,7 +95,7 @@ final class CheckContext {
         return builders.values().stream()
                 .map(ProblemBuilder::build)
                 .sorted(Comparator.comparing(Problem::level)
-                        .thenComparing(Problem::serviceCount)
+                        .thenComparingInt(Problem::serviceCount)
                         .reversed()
                         .thenComparing(Problem::id))
                 .toList();

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +133,7 @@ final class Layer2Causes {
         return Optional.of(Cause.error(code, ObjectName.pool(inputs.pool), text).fix(remedy(last)));
     }
 
-    private Cause noLocalEndpoint(TreeMap<Exclusion, List<String>> byRule, Inputs inputs) {
+    private Cause noLocalEndpoint(SortedMap<Exclusion, List<String>> byRule, Inputs inputs) {
         List<String> nodes = byRule.values().stream().flatMap(List::stream).toList();
         String where = switch (nodes.size()) {
             case 0 -> "no ready endpoint is on a known node";
@@ -157,7 +158,7 @@ final class Layer2Causes {
         Map<String, List<String>> byInterfaces = new TreeMap<>();
         boolean exists = false;
         for (String node : nodes) {
-            List<SpeakerReport.Link> links = snapshot.links(node);
+            List<SpeakerReport.Link> links = snapshot.report(node).links();
             exists |= links.stream().map(SpeakerReport.Link::name).anyMatch(allowed::contains);
             String present = Phrases.list(links.stream()
                     .map(link -> link.name() + (link.up() ? "" : " down"))

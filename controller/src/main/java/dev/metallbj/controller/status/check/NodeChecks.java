@@ -10,7 +10,6 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerInfo;
-import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -80,8 +79,7 @@ final class NodeChecks {
 
     private static void checkNode(CheckContext context, NodeInfo node, SpeakerInfo speaker) {
         State state = context.nodes.state(node.name());
-        SpeakerReport report = context.snapshot.reports().get(node.name());
-        boolean hasReported = report != null && !report.version().isEmpty();
+        boolean hasReported = !context.snapshot.report(node.name()).version().isEmpty();
         String pod = "Speaker Pod " + speaker.pod() + " on node " + node.name();
         String logs = context.kubectl("logs " + speaker.pod());
         if (state == State.DOWN || !node.isReady()) {

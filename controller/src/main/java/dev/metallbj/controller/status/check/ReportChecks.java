@@ -27,11 +27,8 @@ import java.util.stream.Collectors;
 /** Turns the problems that speakers report into causes. Reports of the same kind and subject are merged. */
 final class ReportChecks {
     /** These are expected while the peer is down or restarting, which has its own problem. */
-    private static final Set<ProblemCode> ABOUT_PEER = Set.of(
-            ProblemCode.GOSSIP_PEER_SILENT,
-            ProblemCode.GOSSIP_UDP_BLOCKED,
-            ProblemCode.GOSSIP_TCP_BLOCKED,
-            ProblemCode.GOSSIP_BLOCKED);
+    private static final Set<String> ABOUT_PEER =
+            Set.of("GossipPeerSilent", "GossipUdpBlocked", "GossipTcpBlocked", "GossipBlocked");
 
     /** The subject of these is a Service or its IP, so hundreds of them can have one cause. */
     private static final Set<ProblemCode> PER_SERVICE =
@@ -45,13 +42,14 @@ final class ReportChecks {
     private final CheckContext context;
     private final Map<String, List<String>> servicesByIp = new HashMap<>();
 
+    /** The reported problems, by kind, subject and reporting node. */
+    private final Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
+
     ReportChecks(CheckContext context) {
         this.context = context;
     }
 
     void run() {
-        // By kind, subject and reporting node.
-        Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
         context.snapshot.reports().forEach((node, report) -> {
             for (NodeProblem problem : isCurrent(node) ? report.problems() : List.<NodeProblem>of()) {
                 if (!isSymptom(problem, node, report)) {
@@ -87,13 +85,12 @@ final class ReportChecks {
     }
 
     private boolean isSymptom(NodeProblem problem, String reporter, SpeakerReport report) {
-        ProblemCode code = ProblemCode.ofReportedKind(problem.kind());
-        if (code == ProblemCode.FRAMES_BLOCKED) {
+        if (problem.kind().equals("FramesBlocked")) {
             // The anti-spoofing check is acknowledged over UDP.
             return report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"));
         }
         String peer = problem.subject();
-        if (!ABOUT_PEER.contains(code) || !context.snapshot.nodes().containsKey(peer)) {
+        if (!ABOUT_PEER.contains(problem.kind()) || !context.snapshot.nodes().containsKey(peer)) {
             return false;
         }
         boolean isReporterIsolated = !context.nodes.reportedDeadBy(reporter).isEmpty()
@@ -147,16 +144,17 @@ final class ReportChecks {
     /** A speaker reports the IP, but users search for the Service. */
     private String withServices(String ip) {
         if (servicesByIp.isEmpty()) {
-            Set<String> subjects = context.snapshot.reports().values().stream()
-                    .flatMap(report -> report.problems().stream())
-                    .map(NodeProblem::subject)
+            Set<String> subjects = kinds.values().stream()
+                    .flatMap(kind -> kind.keySet().stream())
                     .collect(Collectors.toSet());
             for (ServiceInfo service : context.snapshot.services()) {
-                service.addresses().stream()
-                        .filter(subjects::contains)
-                        .forEach(address -> servicesByIp
+                for (String address : service.addresses()) {
+                    if (subjects.contains(address)) {
+                        servicesByIp
                                 .computeIfAbsent(address, _ -> new ArrayList<>())
-                                .add(service.key().toString()));
+                                .add(service.name());
+                    }
+                }
             }
         }
         List<String> services = servicesByIp.get(ip);

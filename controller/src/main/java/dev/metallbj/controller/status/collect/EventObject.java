@@ -3,17 +3,23 @@ package dev.metallbj.controller.status.collect;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Times;
 import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import dev.metallbj.runtime.report.Move;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,10 +35,11 @@ import org.jspecify.annotations.Nullable;
 @Plural("events")
 @JsonDeserialize(using = JsonDeserializer.None.class)
 @JsonIgnoreProperties(ignoreUnknown = true)
-final class EventObject extends BriefObject implements Namespaced {
+public final class EventObject extends BriefObject implements Namespaced {
     /** The reason and the message of this Event are the same as MetalLB's, and do not change. */
     private static final String ASSIGNED = "nodeAssigned";
 
+    private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern NODE = Pattern.compile("announcing from node \"([^\"]+)\"");
 
     private static final InvolvedObject NOTHING = new InvolvedObject("", "", "");
@@ -97,11 +104,6 @@ final class EventObject extends BriefObject implements Namespaced {
         time = other.isAfter(time) ? other : time;
     }
 
-    /** Returns whether the controller or a speaker emitted the Event. */
-    boolean isFromMetallb() {
-        return isFromMetallb;
-    }
-
     /** Returns whether the Event reports a BGP advertisement, which is not a move. */
     boolean isBgpAdvertisement() {
         return reason.equals(ASSIGNED) && message.contains("protocol \"bgp\"");
@@ -131,5 +133,19 @@ final class EventObject extends BriefObject implements Namespaced {
                         move.cause().name().toLowerCase(Locale.ROOT),
                         move.silent().toMillis()))
                 .orElseGet(() -> new EventInfo.NodeChange("", to, "", 0)));
+    }
+
+    /** Lists the Events that either component emitted on objects with the Service's name, newest first. Blocks. */
+    public static List<EventInfo> list(KubernetesClient client, ServiceKey service) {
+        var events = new BoundedRequests(client, LIST_TIMEOUT)
+                .make(bounded -> bounded.resources(EventObject.class)
+                        .inNamespace(service.namespace())
+                        .withField("involvedObject.name", service.name())
+                        .list());
+        return events.getItems().stream()
+                .filter(event -> event.isFromMetallb)
+                .map(EventObject::info)
+                .sorted(Comparator.comparing(EventInfo::time).reversed())
+                .toList();
     }
 }

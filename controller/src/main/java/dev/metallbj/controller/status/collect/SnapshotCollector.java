@@ -225,7 +225,8 @@ public final class SnapshotCollector {
                 .assigned()
                 .filter(one -> !one.reason().equals("Assigned"))
                 .map(one -> new Shortfall(one.reason(), one.message(), annotations.addressPool()));
-        String rejection = rejections.get(key);
+        Optional<Shortfall> rejection = Optional.ofNullable(rejections.get(key))
+                .map(error -> new Shortfall(Shortfall.WRITE_REJECTED, "the status update was rejected: " + error, ""));
         return new ServiceInfo(
                 key,
                 service.created(),
@@ -237,6 +238,6 @@ public final class SnapshotCollector {
                 service.getSpec().externalTrafficPolicy().equals("Local"),
                 !annotations.allowSharedIp().isEmpty(),
                 annotations.unknown(),
-                rejection == null ? condition : Optional.of(new Shortfall(Shortfall.WRITE_REJECTED, rejection, "")));
+                rejection.or(() -> condition));
     }
 }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides which BGP routes reach a router. The sessions and routes of a speaker that is not running do not count. */
 public final class BgpModel {
@@ -97,33 +98,22 @@ public final class BgpModel {
     /** Returns the routes that reach a router, each with only those peers. A session is up unless it is reported down. */
     public List<Route> sentRoutes(ServiceInfo service) {
         return sent.computeIfAbsent(
-                bgp.routes().getOrDefault(service.key(), List.of()),
-                routes -> routes.stream()
-                        .filter(route -> health.hasLiveSpeaker(route.node()))
-                        .map(route -> new Route(
-                                route.node(),
-                                route.peers().stream()
-                                        .filter(peer -> !isDown(route.node(), peer))
-                                        .toList()))
-                        .filter(route -> !route.peers().isEmpty())
-                        .toList());
+                bgp.routesOf(service),
+                routes -> routes.stream().flatMap(this::ifSent).toList());
     }
 
-    private boolean isDown(String node, String peer) {
-        return sessions(node).stream().anyMatch(session -> session.peer().equals(peer) && !session.isUp());
+    private Stream<Route> ifSent(Route route) {
+        List<String> peers = new ArrayList<>(route.peers());
+        peers.removeIf(peer -> sessions(route.node()).stream().anyMatch(one -> one.isDownWith(peer)));
+        return peers.isEmpty() || !health.hasLiveSpeaker(route.node())
+                ? Stream.of()
+                : Stream.of(new Route(route.node(), peers));
     }
 
     /** Returns the peers that the Service's routes are for, if none of those routes reaches a router. */
     public List<String> unreachablePeers(ServiceInfo service) {
-        List<Route> routes = bgp.routes().get(service.key());
-        return routes == null || !sentRoutes(service).isEmpty()
-                ? List.of()
-                : routes.stream()
-                        .filter(route -> health.hasLiveSpeaker(route.node()))
-                        .flatMap(route -> route.peers().stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
+        Stream<Route> live = bgp.routesOf(service).stream().filter(route -> health.hasLiveSpeaker(route.node()));
+        return sentRoutes(service).isEmpty() ? Route.peersOf(live) : List.of();
     }
 
     /** Returns whether a BGPAdvertisement selects the Service's pool and no L2Advertisement selects the Service. */
@@ -152,8 +142,7 @@ public final class BgpModel {
         if (!health.hasLiveSpeaker(node.name())) {
             return Obstacle.NO_SPEAKER;
         }
-        if (bgp.routes().getOrDefault(service.key(), List.of()).stream()
-                .anyMatch(route -> route.node().equals(node.name()))) {
+        if (bgp.routesOf(service).stream().anyMatch(route -> route.node().equals(node.name()))) {
             return Obstacle.SESSIONS_DOWN;
         }
         if (node.view().networkUnavailable()) {

@@ -19,6 +19,7 @@ import dev.metallbj.election.Placement;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,10 +56,8 @@ public final class ElectionModel {
         Set<String> members = new HashSet<>();
         snapshot.nodes().forEach((name, node) -> {
             NodeView view = node.view();
-            views.add(
-                    name.equals(evacuated)
-                            ? new NodeView(name, view.labels(), view.networkUnavailable(), true, view.addresses())
-                            : view);
+            boolean isCordoned = view.unschedulable() || name.equals(evacuated);
+            views.add(new NodeView(name, view.labels(), view.networkUnavailable(), isCordoned, view.addresses()));
             if (health.hasLiveSpeaker(name) && !(isDead && name.equals(evacuated))) {
                 members.add(name);
             }
@@ -145,13 +144,12 @@ public final class ElectionModel {
 
     /** Elects a node without regard to Services that share the IP. */
     public Decision decideAlone(ServiceInfo service) {
-        return view(service)
-                .map(view -> Election.decide(
-                        view,
-                        snapshot.config(),
-                        nodes,
-                        NodeOrder.of(view.rankingIp(), nodes.nodeNames()).whole()))
-                .orElseGet(() -> new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of()));
+        ServiceView view = view(service).orElse(null);
+        if (view == null) {
+            return new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of());
+        }
+        NodeOrder order = NodeOrder.of(view.rankingIp(), nodes.nodeNames());
+        return Election.decide(view, snapshot.config(), nodes, order.whole());
     }
 
     /** Returns the ineligible nodes, each under the first rule that excludes it. */
@@ -179,23 +177,18 @@ public final class ElectionModel {
                 service.key().namespace(),
                 service.key().name(),
                 service.labels(),
-                service.isLocal() && endpoints != null
-                        ? ServiceView.TrafficPolicy.LOCAL
-                        : ServiceView.TrafficPolicy.CLUSTER,
+                service.isLocal() && endpoints != null ? TrafficPolicy.LOCAL : TrafficPolicy.CLUSTER,
                 service.sharesIp(),
                 ips,
-                endpoints == null
-                        ? UNREAD
-                        : new Endpoints(
-                                endpoints.anyServing(),
-                                remaining(endpoints.servingNodes()),
-                                remaining(endpoints.readyNodes())),
+                endpoints == null ? UNREAD : remaining(endpoints),
                 service.home().filter(home -> snapshot.nodes().containsKey(home.name()))));
     }
 
-    private Set<String> remaining(Set<String> names) {
-        return names.contains(evacuated)
-                ? names.stream().filter(name -> !name.equals(evacuated)).collect(Collectors.toSet())
-                : names;
+    private Endpoints remaining(Endpoints endpoints) {
+        Set<String> serving = new HashSet<>(endpoints.servingNodes());
+        Set<String> ready = new HashSet<>(endpoints.readyNodes());
+        serving.remove(evacuated);
+        ready.remove(evacuated);
+        return new Endpoints(endpoints.anyServing(), serving, ready);
     }
 }

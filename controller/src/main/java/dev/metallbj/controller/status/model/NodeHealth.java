@@ -148,7 +148,7 @@ public final class NodeHealth {
     /** Groups the running speakers by a field of their report. Omits those where it is empty or as expected. */
     public Map<String, List<String>> groupRunningBy(Function<SpeakerReport, String> field, String expected) {
         Map<String, List<String>> groups = runningReports.keySet().stream()
-                .collect(Collectors.groupingBy(field.compose(runningReports::get), TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(field.compose(snapshot::report), TreeMap::new, Collectors.toList()));
         groups.keySet().removeAll(List.of("", expected));
         return groups;
     }

@@ -47,7 +47,7 @@ public final class Phrases {
         return list(names, names.size());
     }
 
-    /** @param total the number of all names, of which {@code names} may be only the first */
+    /** Lists the first names of a longer list, which has {@code total} entries. */
     public static String list(List<String> names, int total) {
         return total <= MAX_NAMES + 1
                 ? String.join(", ", names)

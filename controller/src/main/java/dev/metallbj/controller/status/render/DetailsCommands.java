@@ -181,7 +181,7 @@ public final class DetailsCommands {
 
     private static Holder holder(ClusterSnapshot snapshot, ServiceStatus status) {
         ServiceRow row = ServiceRow.of(status);
-        List<Link> links = snapshot.links(row.node()).stream()
+        List<Link> links = snapshot.report(row.node()).links().stream()
                 .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
                 .toList();
         return new Holder(row.name(), row.node(), links, row.since(), status.routes());

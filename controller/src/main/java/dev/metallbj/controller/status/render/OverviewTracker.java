@@ -73,14 +73,13 @@ public final class OverviewTracker {
         long after = isKnown ? Long.parseLong(positions.group(1)) : -1;
         long seen = isKnown ? removedAfter : -1;
         long last = Math.min(revision, services.limit(after, MAX_SERVICES));
-        Overview.Removed removed = isKnown
-                ? new Overview.Removed(
-                        services.removed(seen),
-                        nodes.removed(seen),
-                        pools.removed(seen),
-                        peers.removed(seen),
-                        problems.removed(seen))
-                : new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of());
+        long since = isKnown ? seen : revision;
+        var removed = new Overview.Removed(
+                services.removed(since),
+                nodes.removed(since),
+                pools.removed(since),
+                peers.removed(since),
+                problems.removed(since));
         return new Overview(
                 prefix + last + "-" + revision,
                 !isKnown,

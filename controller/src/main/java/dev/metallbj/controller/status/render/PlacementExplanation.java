@@ -80,6 +80,11 @@ final class PlacementExplanation {
 
     private String choice(Decision.Announce decision, String actual) {
         String winner = decision.winner();
+        if (election.rules().keepsTakenOverIps()
+                && service.homeNode().equals(winner)
+                && decision.ranking().indexOf(actual) > 0) {
+            return actual + " announces the IP away from its home node " + winner + ", as after a failover";
+        }
         if (!actual.isEmpty() && !actual.equals(winner)) {
             return diagnosis.nodes().state(actual) == NodeHealth.State.RESTARTING
                     ? actual + " keeps the IP while its speaker restarts; " + winner + " is next"

@@ -64,7 +64,7 @@ public record NodeRow(
 
     private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
-        Optional<SpeakerReport> report = Optional.ofNullable(snapshot.reports().get(node.name()));
+        SpeakerReport report = snapshot.report(node.name());
         Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
                 .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady()));
         List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
@@ -76,7 +76,7 @@ public record NodeRow(
                 !condition.isEligible ? "out" : addresses > 0 ? "announces" : "ready",
                 condition.text,
                 addresses,
-                snapshot.links(node.name()),
+                report.links(),
                 speaker,
                 sessions,
                 condition.status,
@@ -85,16 +85,15 @@ public record NodeRow(
     }
 
     private static boolean concerns(
-            Problem problem, String node, Optional<SpeakerReport> report, List<BgpState.Session> sessions) {
-        return problem.about().equals(ObjectName.node(node))
-                || (problem.code() == ProblemCode.SESSION_DOWN
-                        && sessions.stream()
-                                .anyMatch(session -> !session.isUp()
-                                        && session.peer().equals(problem.about().name())))
-                || (problem.about().equals(ObjectName.CLUSTER)
-                        && report.stream()
-                                .flatMap(one -> one.problems().stream())
-                                .anyMatch(reported -> problem.id().equals(reported.kind() + "/" + reported.subject())));
+            Problem problem, String node, SpeakerReport report, List<BgpState.Session> sessions) {
+        ObjectName about = problem.about();
+        if (problem.code() == ProblemCode.SESSION_DOWN) {
+            return sessions.stream().anyMatch(session -> session.isDownWith(about.name()));
+        }
+        Stream<String> reported = report.problems().stream().map(one -> one.kind() + "/" + one.subject());
+        return about.equals(ObjectName.CLUSTER)
+                ? reported.anyMatch(problem.id()::equals)
+                : about.equals(ObjectName.node(node));
     }
 
     private static Condition condition(Diagnosis diagnosis, NodeInfo node, int addresses) {

@@ -50,10 +50,10 @@ public record PeerRow(
             List<Problem> problems =
                     diagnosis.problems(problem -> ObjectName.peer(peer).equals(problem.about()));
             int established = (int) sessions.stream().filter(Session::isUp).count();
+            Level level = established > 0 && established == sessions.size() ? Level.OK : Level.UNKNOWN;
             rows.add(new PeerRow(
                     peer,
-                    Problem.worst(problems)
-                            .worse(established > 0 && established == sessions.size() ? Level.OK : Level.UNKNOWN),
+                    level.worse(Problem.worst(problems)),
                     sessions.isEmpty() ? "" : sessions.getFirst().router(),
                     sessions.size(),
                     established,

@@ -3,11 +3,13 @@ package dev.metallbj.controller.status.row;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
+import dev.metallbj.controller.status.snapshot.BgpState;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A Service.
@@ -40,11 +42,10 @@ public record ServiceRow(
 
     public static ServiceRow of(ServiceStatus status) {
         ServiceInfo service = status.service();
-        Optional<Cause> cause = status.causes().isEmpty()
-                ? Optional.empty()
-                : status.causes().stream()
-                        .filter(one -> status.isBlocked() || one.level() == status.level())
-                        .findFirst();
+        Optional<Cause> cause = status.causes().stream()
+                .filter(one -> status.isBlocked() || one.level() == status.level())
+                .findFirst();
+        Stream<String> ids = status.causes().stream().map(Cause::id).distinct();
         return new ServiceRow(
                 service.name(),
                 status.level(),
@@ -60,17 +61,9 @@ public record ServiceRow(
                 cause.map(Cause::remedy).orElse(""),
                 status.state().label(),
                 service.created(),
-                status.routes().isEmpty()
-                        ? List.of()
-                        : status.routes().stream()
-                                .flatMap(route -> route.peers().stream())
-                                .distinct()
-                                .sorted()
-                                .toList(),
+                BgpState.Route.peersOf(status.routes().stream()),
                 service.ports(),
-                cause.isEmpty()
-                        ? List.of()
-                        : status.causes().stream().map(Cause::id).distinct().toList());
+                cause.isEmpty() ? List.of() : ids.toList());
     }
 
     /** Returns the interfaces for display. */

@@ -5,6 +5,9 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The BGP configuration and the speakers' BGP reports.
@@ -43,10 +46,24 @@ public record BgpState(
         public boolean isUp() {
             return state.equals("Established");
         }
+
+        public boolean isDownWith(String name) {
+            return peer.equals(name) && !isUp();
+        }
     }
 
     /** A node's route to a Service, with the BGPPeers that it is for. The component names are JSON fields. */
-    public record Route(String node, List<String> peers) {}
+    public record Route(String node, List<String> peers) {
+        /** Returns the distinct peers of the routes, sorted. */
+        public static List<String> peersOf(Stream<Route> routes) {
+            return List.copyOf(
+                    routes.flatMap(route -> route.peers.stream()).collect(Collectors.toCollection(TreeSet::new)));
+        }
+    }
+
+    public List<Route> routesOf(ServiceInfo service) {
+        return routes.getOrDefault(service.key(), List.of());
+    }
 
     public boolean isUsed() {
         return !peers.isEmpty() || !advertisements.isEmpty();

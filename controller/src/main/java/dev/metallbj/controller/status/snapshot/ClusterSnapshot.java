@@ -103,14 +103,13 @@ public record ClusterSnapshot(
 
     /** Returns the version that a speaker reports, or else that of its Pod. May be empty. */
     public String version(SpeakerInfo speaker) {
-        SpeakerReport report = reports.get(speaker.node());
-        return report == null || report.version().isEmpty() ? speaker.version() : report.version();
+        String reported = report(speaker.node()).version();
+        return reported.isEmpty() ? speaker.version() : reported;
     }
 
-    /** Returns the interfaces that the node's speaker reports. */
-    public List<SpeakerReport.Link> links(String node) {
-        SpeakerReport report = reports.get(node);
-        return report == null ? List.of() : report.links();
+    /** Returns the report of a node's speaker, which is empty if there is none. */
+    public SpeakerReport report(String node) {
+        return reports.getOrDefault(node, SpeakerReport.NONE);
     }
 
     /** Returns whether every address of at least one of the pool's families is assigned. */

@@ -21,6 +21,8 @@ public record SpeakerReport(
         List<NodeProblem> problems,
         Optional<Settings> settings,
         Map<String, Instant> deadPeers) {
+    /** Stands for a missing report. */
+    static final SpeakerReport NONE = new SpeakerReport("", "", List.of(), List.of(), Optional.empty(), Map.of());
 
     /** A network interface. The component names are JSON fields. */
     public record Link(String name, String mac, boolean up) {}
