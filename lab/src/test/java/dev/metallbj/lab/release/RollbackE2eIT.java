@@ -30,8 +30,8 @@ class RollbackE2eIT {
     /** 65ebaca moves an IP away from a speaker that is being replaced, and then back. */
     private static final int MOVES_WITHOUT_STAND_IN = 2;
 
-    /** The election rules change 10 s after the last 65ebaca speaker leaves; the IP gets a home node 10 s later. */
-    private static final Duration ELECTION_CHANGE_TIME = Duration.ofSeconds(25);
+    /** The election rules change 10 s after the last 65ebaca speaker leaves; the IP gets a home node 22 s later. */
+    private static final Duration ELECTION_CHANGE_TIME = Duration.ofSeconds(37);
 
     private static final int NODES = 3;
 
