@@ -14,5 +14,6 @@ poms=(pom.xml)
 while read -r module; do poms+=("$module/pom.xml"); done < <(sed -n 's:^ *<module>\(.*\)</module>$:\1:p' pom.xml)
 sed -i "0,/<version>${version//./\\.}</s//<version>$1</" "${poms[@]}"
 sed -i -E "s/^(version|appVersion): .*/\1: $1/" helm/metallb/Chart.yaml
+sed -i "s/^VERSION=.*/VERSION=$1/" plugin/kubectl-metallb
 sed -i -E "s|^(image: .*):.*|\1:$1|" lab/cluster/original/values.yaml
 echo "$1"

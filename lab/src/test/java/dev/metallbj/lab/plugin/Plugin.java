@@ -29,8 +29,8 @@ final class Plugin implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The only programs on the plugin's PATH besides kubectl. There is no browser for {@code ui} to open. */
-    private static final List<String> POSIX_TOOLS = List.of(
-            "awk", "cat", "grep", "head", "mkfifo", "mktemp", "rm", "sed", "sleep", "sort", "stty", "tail", "tr");
+    private static final List<String> POSIX_TOOLS =
+            List.of("awk", "cat", "grep", "head", "mktemp", "rm", "sed", "sleep", "sort", "tail", "tr");
 
     private final Path directory;
     private final Path temporary;
@@ -119,6 +119,15 @@ final class Plugin implements AutoCloseable {
         }
     }
 
+    /** Returns what the running command has printed on standard output so far. */
+    String output() {
+        try {
+            return Files.readString(directory.resolve("out"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Waits for a command to exit, and asserts that it has cleaned up. */
     Result finish(Process process) {
         try {
@@ -129,7 +138,7 @@ final class Plugin implements AutoCloseable {
                     .map(leftover -> leftover.info().commandLine().orElse("?"))
                     .toList();
             leftovers.forEach(ProcessHandle::destroyForcibly);
-            String out = Files.readString(directory.resolve("out"));
+            String out = output();
             String err = Files.readString(directory.resolve("err"));
             assertTrue(exited, () -> "timed out after printing " + out + err);
             assertEquals(List.of(), commands, "processes left behind");
