@@ -44,6 +44,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The status page shows the troubleshooting section of each problem. -->
+      <resource>
+        <directory>../docs/troubleshooting</directory>
+        <includes>
+          <include>problems.md</include>
+        </includes>
+        <targetPath>dev/metallbj/controller/status/page</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -155,6 +155,15 @@ public final class Browser implements AutoCloseable {
         return Base64.getDecoder().decode(data);
     }
 
+    /** Lets pages read and write the clipboard, which otherwise needs a focused window and a real click. */
+    public void allowClipboard() {
+        devTools.send(
+                "",
+                "Browser.grantPermissions",
+                Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
+        send("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
+    }
+
     private JsonNode send(String method, Map<String, ?> parameters) {
         return devTools.send(page, method, parameters);
     }

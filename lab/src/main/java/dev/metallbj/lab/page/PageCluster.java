@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Three nodes, controller, speakers, some Services, and a browser where the controller's loopback address is. One thread. */
+/** A lab with three nodes, the controller and speakers, and a browser in the controller's namespace. One thread. */
 public final class PageCluster implements AutoCloseable {
-    /** Where the page is, for the browser. */
+    /** The status page's URL in the controller's network namespace. */
     public static final String URL = "http://127.0.0.1:" + Program.STATUS_PAGE_PORT + "/";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
@@ -58,17 +58,17 @@ public final class PageCluster implements AutoCloseable {
         lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
         this.controller = lab.startController();
         lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
-        controller.awaitReady(PATIENCE);
-        speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE));
+        controller.awaitReady(TIMEOUT);
+        speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT));
         Await.require(
-                PACE,
-                PATIENCE,
+                POLL_INTERVAL,
+                TIMEOUT,
                 () -> speakers.values().stream().allMatch(speaker -> speaker.members("alive") == speakers.size()),
                 () -> "the speakers have not found each other");
     }
 
     /**
-     * Starts it all; returns when every Service has an address.
+     * Starts the cluster, and waits until every Service has an IP.
      *
      * @param services as {@code NAMESPACE/NAME}, with ready endpoints on each node
      */
@@ -85,7 +85,7 @@ public final class PageCluster implements AutoCloseable {
         }
     }
 
-    /** The cluster without the page. */
+    /** Returns the underlying lab. */
     public Lab lab() {
         return lab;
     }
@@ -98,12 +98,12 @@ public final class PageCluster implements AutoCloseable {
         return browser.orElseThrow();
     }
 
-    /** Of a node. */
+    /** Returns the speaker of a node. */
     public Program speaker(Node node) {
         return speakers.getOrDefault(node, controller);
     }
 
-    /** Makes a Service that wants an address of a pool; returns at once. */
+    /** Creates a Service that requests an IP from a pool. Does not wait. */
     public void create(String service, String pool) {
         String[] name = service.split("/");
         lab.apiServer().manifests().createNamespace(name[0]);
@@ -111,9 +111,9 @@ public final class PageCluster implements AutoCloseable {
         lab.endpoints().setReady(name[0], name[1], lab.nodes());
     }
 
-    /** Waits until a Service has an address; returns it. */
+    /** Waits until a Service has an IP, and returns it. */
     public String address(String service) {
-        Await.require(PACE, PATIENCE, () -> !addresses(service).isEmpty(), () -> service + " has no address");
+        Await.require(POLL_INTERVAL, TIMEOUT, () -> !addresses(service).isEmpty(), () -> service + " has no address");
         return addresses(service).getFirst();
     }
 
@@ -126,19 +126,20 @@ public final class PageCluster implements AutoCloseable {
                 .require());
     }
 
-    /** Has the addresses of a Service move to a node, as the annotation does; returns at once. */
+    /** Requests a new home node for a Service. Does not wait. */
     public void move(String service, Node node) {
         String[] name = service.split("/");
         ServiceHome.set(lab.kubernetes(), name[0], name[1], node);
     }
 
-    /** Waits until one node answers for an address; returns it. */
+    /** Waits until exactly one node replies to ARP requests for an IP, and returns it. */
     public Node awaitAnswer(String ip) {
-        Await.require(PACE, PATIENCE, () -> answerers(ip).size() == 1, () -> ip + " is answered by " + answerers(ip));
+        Await.require(
+                POLL_INTERVAL, TIMEOUT, () -> answerers(ip).size() == 1, () -> ip + " is answered by " + answerers(ip));
         return answerers(ip).getFirst();
     }
 
-    /** The nodes that answer for an address now. */
+    /** Returns the nodes that reply to an ARP request for an IP. */
     public List<Node> answerers(String ip) {
         return lab.client().arp(ip, Duration.ofMillis(100)).stream()
                 .flatMap(answer -> lab.nodeWithMac(answer.mac()).stream())
@@ -146,7 +147,7 @@ public final class PageCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts a router, the BGPPeer {@code bird}, to which all nodes announce a new pool {@code routed}, by BGP alone. */
+    /** Starts a router as the BGPPeer {@code bird}, and adds the pool {@code routed}, which uses only BGP. */
     public Bird addRouter() {
         Bird router = new Bird(lab, lab.segment().addClient("bird", 2));
         router.start();
@@ -158,12 +159,12 @@ public final class PageCluster implements AutoCloseable {
         return router;
     }
 
-    /** The controller ends, as when its Pod is deleted. */
+    /** Stops the controller, as deleting its Pod would. */
     public void stopController() {
         controller.stop();
     }
 
-    /** Another controller starts; returns at once. */
+    /** Starts a new controller. Does not wait. */
     public void startController() {
         controller = lab.startController();
     }

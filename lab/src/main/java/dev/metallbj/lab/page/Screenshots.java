@@ -6,110 +6,113 @@ import dev.metallbj.lab.browser.Browser.Screen;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.picture.Pictures;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
+import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the pictures of the status page for the documentation: a node that failed, a Service that waits, a BGP session that is down. Exit codes: 0 done, 2 it
- * cannot run here.
+ * Takes the screenshots of the status page for the documentation, from real clusters with real faults. Exits with 2 if
+ * this machine lacks a requirement.
  */
 public final class Screenshots {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final int WIDE = 1280;
-    private static final int PHONE = 390;
-    private static final int SCREENFUL = 900;
+    private static final int DESKTOP_WIDTH = 1280;
+    private static final int PHONE_WIDTH = 390;
+    private static final int SCREEN_HEIGHT = 900;
+    private static final int MANY_SERVICES = 300;
+    private static final Duration HIGHLIGHT_TIME = Duration.ofSeconds(5);
 
-    private static final List<String> SERVICES = List.of(
-            "shop/web",
-            "shop/api",
-            "mail/smtp",
-            "mail/imap",
-            "git/ssh",
-            "git/http",
-            "dns/public",
-            "media/jellyfin",
-            "home/assistant",
-            "ingress/envoy",
-            "ci/runner",
-            "office/vpn");
+    private static final List<String> SERVICES =
+            List.of("shop/web", "shop/api", "mail/smtp", "git/ssh", "ingress/envoy");
 
     private final PageCluster cluster;
-    private final Path folder;
+    private final Browser browser;
+    private final PageDriver page;
 
-    private Screenshots(PageCluster cluster, Path folder) {
+    private Screenshots(PageCluster cluster) {
         this.cluster = cluster;
-        this.folder = folder;
+        this.browser = cluster.browser();
+        this.page = new PageDriver(browser);
+        browser.open(PageCluster.URL);
     }
 
-    /** Writes the pictures and ends the JVM. */
+    /** Writes the screenshots and exits. */
     public static void main(String[] args) throws IOException {
         Optional<String> missing = Requirements.check().or(Browser::missing).or(Router::unavailable);
         if (missing.isPresent()) {
             System.err.println("screenshots: " + missing.get());
             System.exit(2);
         }
-        Path folder = ProjectFiles.get(Pictures.FOLDER);
         try (PageCluster cluster = PageCluster.start(SERVICES)) {
-            new Screenshots(cluster, folder).take();
+            new Screenshots(cluster).takeWithFewServices();
         }
         try (PageCluster cluster = PageCluster.start(List.of())) {
-            new Screenshots(cluster, folder).takeWithBgp();
+            new Screenshots(cluster).takeWithBgp();
         }
-        System.out.println("The pictures are in " + Pictures.FOLDER);
+        try (PageCluster cluster = PageCluster.start(List.of())) {
+            new Screenshots(cluster).takeWithManyServices();
+        }
+        System.out.println("The screenshots are in " + Pictures.FOLDER);
         System.exit(0);
     }
 
-    private void take() throws IOException {
-        Browser browser = cluster.browser();
-        browser.open(PageCluster.URL);
-        fail(cluster.lab().nodes().getLast());
+    private void takeWithFewServices() throws IOException {
+        page.awaitText("#health", "5 of 5 IPs announced");
+        takeWholePage("status-page-healthy", DESKTOP_WIDTH, false);
+
+        Node failed = cluster.awaitAnswer(cluster.address("shop/web"));
+        failed.host().unplug();
         cluster.create("office/printer", "office");
         cluster.address("office/printer");
         cluster.create("office/scanner", "office");
-        browser.await("document.querySelector('#problems').innerText.includes('office/scanner')", PATIENCE);
-        picture("status-page", WIDE, false);
-        picture("status-page-dark", WIDE, true);
-        picture("status-page-phone", PHONE, false);
-        browser.evaluate("location.hash = '#service=shop%2Fweb'");
-        browser.await("document.querySelector('#story').innerText.includes('shop/web')", PATIENCE);
-        browser.show(new Screen(WIDE, SCREENFUL, false));
-        write("status-page-story");
+        page.awaitText("#problems", "office/scanner", failed.name());
+        page.awaitText("#health", "6 of 6 IPs announced");
+        page.awaitText("#history", "failover");
+        Await.pause(HIGHLIGHT_TIME);
+        takeWholePage("status-page", DESKTOP_WIDTH, false);
+        takeWholePage("status-page-dark", DESKTOP_WIDTH, true);
+        takeWholePage("status-page-phone", PHONE_WIDTH, false);
+
+        browser.show(new Screen(DESKTOP_WIDTH, SCREEN_HEIGHT, false));
+        page.click("#services a[href='#service=shop%2Fweb']");
+        page.awaitText("#details", "shop/web is announced");
+        write("status-page-details");
     }
 
     private void takeWithBgp() throws IOException {
-        Browser browser = cluster.browser();
         Bird router = cluster.addRouter();
         SERVICES.subList(0, 3).forEach(service -> cluster.create(service, "routed"));
-        SERVICES.subList(3, 6).forEach(service -> cluster.create(service, "home"));
-        browser.open(PageCluster.URL);
-        browser.await("document.querySelector('#peers').innerText.includes('3 of 3')", PATIENCE);
-        browser.await("document.title === 'All 6 addresses are answered.'", PATIENCE);
+        SERVICES.subList(3, 5).forEach(service -> cluster.create(service, "home"));
+        page.awaitText("#peers", "3 of 3");
+        page.awaitText("#health", "5 of 5 IPs announced");
         router.birdc("disable node_b");
-        browser.await("document.querySelector('#problems').innerText.includes('From node-b')", PATIENCE);
-        picture("status-page-bgp", WIDE, false);
+        page.awaitText("#problems", "node-b");
+        page.click("#peers a");
+        page.awaitText("#details", "node-b: down");
+        takeWholePage("status-page-bgp", DESKTOP_WIDTH, false);
     }
 
-    /** Its cable is pulled, its addresses go to the others, and it comes back without a speaker. */
-    private void fail(Node node) {
-        List<String> addresses = SERVICES.stream().map(cluster::address).toList();
-        addresses.forEach(cluster::awaitAnswer);
-        node.host().unplug();
-        addresses.forEach(cluster::awaitAnswer);
-        cluster.speaker(node).stop();
-        node.deleteSpeakerPod(cluster.lab().namespace());
-        node.host().plugIn();
+    private void takeWithManyServices() throws IOException {
+        BgpManifests manifests = new BgpManifests(cluster.lab());
+        manifests.apply("IPAddressPool", "teams", "addresses: [192.0.2.64-192.0.2.254, 203.0.113.100-203.0.113.254]");
+        for (int i = 0; i < MANY_SERVICES; i++) {
+            cluster.create("team-" + (i % 12 + 1) + "/service-" + (i + 1), "teams");
+        }
+        page.awaitText("#health", "300 of 300 IPs announced");
+        takeWholePage("status-page-large", DESKTOP_WIDTH, false);
+
+        manifests.apply("L2Advertisement", "all", "interfaces: [ens192]");
+        page.awaitText("#problems", "300 Services", "ens192");
+        takeWholePage("status-page-outage", DESKTOP_WIDTH, false);
     }
 
-    /** All of the page, however long it is. */
-    private void picture(String name, int width, boolean isDark) throws IOException {
-        Browser browser = cluster.browser();
-        browser.show(new Screen(width, SCREENFUL, isDark));
+    private void takeWholePage(String name, int width, boolean isDark) throws IOException {
+        browser.show(new Screen(width, SCREEN_HEIGHT, isDark));
         int height =
                 browser.evaluate("document.querySelector('#page').offsetHeight").asInt();
         browser.show(new Screen(width, height, isDark));
@@ -117,6 +120,6 @@ public final class Screenshots {
     }
 
     private void write(String name) throws IOException {
-        Files.write(folder.resolve(name + ".webp"), cluster.browser().picture());
+        Files.write(ProjectFiles.get(Pictures.FOLDER).resolve(name + ".webp"), browser.picture());
     }
 }

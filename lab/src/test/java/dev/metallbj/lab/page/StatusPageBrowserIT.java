@@ -1,6 +1,7 @@
 package dev.metallbj.lab.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
@@ -10,10 +11,14 @@ import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
 import dev.metallbj.lab.run.Await;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
@@ -25,157 +30,238 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What a person sees of a cluster on the status page, by a real browser, controller and speakers. One cluster for all. */
+/** Tests the status page with a real browser, controller and speakers. The methods are steps of one scenario. */
 @Alone
 @NeedsLab
 @NeedsBrowser
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StatusPageBrowserIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final List<String> SERVICES = List.of("shop/web", "shop/api", "mail/smtp", "git/ssh");
 
-    /** The names of the nodes under which a Service stands in the map. */
+    /** The names of the nodes whose card lists a Service. */
     private static final String NODES_OF = """
-            [...document.querySelectorAll("#nodes > ul > li")].filter(node => [...node.querySelectorAll("li span")]
+            [...document.querySelectorAll(".node")].filter(node => [...node.querySelectorAll(".name")]
                 .some(name => name.textContent === "%s")).map(node => node.querySelector("h3 a").textContent).join()""";
 
     @AutoClose
     private PageCluster cluster;
 
     private Browser browser;
+    private PageDriver page;
 
     @BeforeAll
     void start() {
         cluster = PageCluster.start(SERVICES);
         browser = cluster.browser();
+        page = new PageDriver(browser);
         browser.open(PageCluster.URL);
-    }
-
-    private void awaitText(String part, String text) {
-        browser.await("document.querySelector('%s').innerText.includes(`%s`)".formatted(part, text), PATIENCE);
     }
 
     @Test
     @Order(1)
-    void eachAddressStandsUnderTheNodeThatAnswers() {
+    void showsTheInstallationAndEachIpUnderItsNode() {
         for (String service : SERVICES) {
             Node node = cluster.awaitAnswer(cluster.address(service));
-            browser.await(NODES_OF.formatted(service) + " === '" + node.name() + "'", PATIENCE);
-            awaitText("#nodes", cluster.address(service));
+            browser.await(NODES_OF.formatted(service) + " === '" + node.name() + "'", TIMEOUT);
+            page.awaitText("#nodes", cluster.address(service));
         }
-        awaitText("#pools", "home");
-        assertEquals(
-                3,
-                browser.evaluate("document.querySelectorAll('#nodes > ul > li').length")
-                        .asInt());
-        awaitText("#health", "All 4 addresses are answered");
+        assertEquals(3, page.count(".node"));
+        page.awaitText("header", "metallb-java", "metallb-system", ProjectFiles.version());
+        page.awaitText("#health", "4 of 4 IPs announced");
+        page.awaitText("#pools", "home", "4 used");
     }
 
     @Test
     @Order(2)
-    void anAddressThatMovesIsSeenMovingWithinASecond() {
+    void showsAMoveWithinASecond() {
         String ip = cluster.address("shop/web");
         Node from = cluster.awaitAnswer(ip);
-        Node to = cluster.lab().nodes().stream()
-                .filter(node -> !node.equals(from))
-                .findFirst()
-                .orElseThrow();
+        Node to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
         cluster.move("shop/web", to);
-        assertTrue(Await.until(PATIENCE, () -> cluster.answerers(ip).equals(List.of(to))), "it has moved");
+        assertTrue(Await.until(TIMEOUT, () -> cluster.answerers(ip).equals(List.of(to))), "the IP has moved");
         browser.await(NODES_OF.formatted("shop/web") + " === '" + to.name() + "'", Duration.ofSeconds(1));
-        assertTrue(
-                browser.evaluate(
-                                        "document.querySelector('a[href=\"#service=shop%2Fweb\"]').closest('li').getAnimations().length")
-                                .asInt()
-                        > 0,
-                "it travels");
-        awaitText("#moves", from.name() + " → " + to.name());
+        String row = "document.querySelector('#nodes a[href=\"#service=shop%2Fweb\"]').closest('li')";
+        assertTrue(browser.evaluate(row + ".getAnimations().length > 0").asBoolean(), "the row is highlighted");
+        page.awaitText("#history", "shop/web moved from " + from.name() + " to " + to.name() + " (manual");
     }
 
     @Test
     @Order(3)
-    void whatWaitsSaysWhyAndWhatHelps() {
+    void aProblemHasAFixAndATroubleshootingSection() {
         cluster.create("office/first", "office");
         cluster.address("office/first");
         cluster.create("office/second", "office");
-        awaitText("#problems", "office/second");
-        awaitText("#problems", "no available IPs");
-        awaitText("#problems", "Add addresses to a pool");
+        page.awaitText("#problems", "ERROR", "office/second", "Fix:");
+        page.click("#problems a[href='#help=pool-exhausted']");
+        page.awaitText("#details", "Troubleshooting: pool-exhausted");
+        assertTrue(page.count("#details .document > *") > 0);
+        page.click("#close");
     }
 
     @Test
     @Order(4)
-    void whatUsersWriteStaysText() {
-        cluster.create("shop/odd", "<b>x</b><img src=x onerror=document.title=1>");
-        awaitText("#problems", "<b>x</b>");
-        browser.evaluate("location.hash = '#service=shop%2Fodd'");
-        awaitText("#story", "<b>x</b>");
-        browser.evaluate("location.hash = ''");
-        assertEquals(0, browser.evaluate("document.images.length").asInt());
+    void everyTroubleshootingSectionRendersWithoutMarkup() throws IOException {
+        List<String> codes = Files.readAllLines(ProjectFiles.get("docs/troubleshooting/problems.md")).stream()
+                .filter(line -> line.startsWith("### "))
+                .map(line -> line.substring("### ".length()))
+                .toList();
+        assertFalse(codes.isEmpty());
+        for (String code : codes) {
+            String text = browser.evaluate("""
+                    import("./help.js").then(help => help.troubleshootingSection("%s"))
+                        .then(nodes => nodes.map(node => node.textContent).join(" "))""".formatted(code)).asText();
+            assertFalse(text.isBlank() || text.matches("(?s).*(`|\\*\\*|]\\(|\\|---).*"), code + ": " + text);
+        }
     }
 
     @Test
     @Order(5)
-    void aStoryHasAnAddressAndTheWayBackWorks() {
-        browser.evaluate("document.querySelector('#nodes a[href=\"#service=mail%2Fsmtp\"]').click()");
-        awaitText("#story", "mail/smtp");
-        awaitText("#story", cluster.address("mail/smtp"));
-        browser.evaluate("history.back()");
-        browser.await("document.querySelector('#story').hidden", PATIENCE);
-        browser.open(PageCluster.URL + "#node=node-b");
-        awaitText("#story", "node-b");
-        browser.evaluate("location.hash = ''");
+    void theTableSorts() {
+        page.awaitRows(List.of("office/second", "git/ssh", "mail/smtp", "office/first", "shop/api", "shop/web"));
+        List<String> byName = List.of("shop/api", "office/first", "office/second", "mail/smtp", "git/ssh", "shop/web");
+        page.click("th[data-column=name] button");
+        page.awaitRows(byName);
+        page.click("th[data-column=name] button");
+        page.awaitRows(byName.reversed());
+
+        page.filter("pool", "home");
+        page.click("th[data-column=ip] button");
+        page.awaitRows(SERVICES.stream()
+                .sorted(Comparator.comparing(service -> IpAddress.parse(cluster.address(service))))
+                .toList());
+        page.click("#clear-filters");
+        page.click("th[data-column=namespace] button");
     }
 
     @Test
     @Order(6)
-    void anAddressThatAnotherMachineClaimsIsShownWithItsService() {
-        String ip = cluster.address("git/ssh");
-        Client stranger = cluster.lab().addClient("stranger", 1);
-        stranger.host().namespace().ip("addr", "add", ip + "/32", "dev", "eth0");
-        stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
-                stranger.mac(), IpAddress.parse(ip), cluster.lab().client().mac()));
-        awaitText("#problems", ip + " of git/ssh: another host (MAC " + stranger.mac());
+    void theTableFiltersAndTheUrlKeepsTheFilters() {
+        page.filter("namespace", "office");
+        page.awaitRows(List.of("office/first", "office/second"));
+        page.filter("state", "Pending");
+        page.awaitRows(List.of("office/second"));
+        browser.evaluate("window.isBeforeReload = true; location.reload()");
+        browser.await("!window.isBeforeReload", TIMEOUT);
+        page.awaitRows(List.of("office/second"));
+        page.click("#clear-filters");
+
+        Node node = cluster.awaitAnswer(cluster.address("shop/web"));
+        page.filter("pool", "home");
+        page.filter("node", node.name());
+        page.awaitRows(SERVICES.stream()
+                .filter(service -> cluster.awaitAnswer(cluster.address(service)).equals(node))
+                .sorted()
+                .toList());
+        page.click("#clear-filters");
+
+        page.filter("search", cluster.address("mail/smtp"));
+        page.awaitRows(List.of("mail/smtp"));
+        browser.evaluate(
+                "document.querySelector('#search').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))");
+        page.awaitText("#details", "mail/smtp is announced by");
+        page.filter("search", "192.0.2.40");
+        page.click("#matches a");
+        page.awaitText("#details > div", "192.0.2.40", "home");
+        page.click("#clear-filters");
     }
 
     @Test
     @Order(7)
-    void sessionsAndRoutesAreShownAsTheRouterHasThem() {
-        Optional<String> missing = Router.unavailable();
-        Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
-        assertTrue(browser.evaluate("document.querySelector('#peers').hidden").asBoolean());
-        Bird router = cluster.addRouter();
-        cluster.create("shop/routed", "routed");
-        String prefix = cluster.address("shop/routed") + "/32";
-        assertTrue(Await.until(PATIENCE, () -> router.nextHops(prefix).size() == 3), "the router has three paths");
-        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-b,node-c'", PATIENCE);
-        awaitText("#peers", "3 of 3 sessions up");
-        awaitText("#nodes", "BGP to bird: 1 route");
-        browser.await(
-                "!/(shop.|pool )routed/.test(document.querySelector('#problems').innerText + document.querySelector('#moves').innerText)",
-                PATIENCE);
-
-        router.birdc("disable node_b");
-        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-c'", PATIENCE);
-        awaitText("#problems", "1 BGP session of 3 with bird is down");
-        awaitText("#moves", "bird session down");
-
-        router.kill();
-        awaitText("#problems", "It is unreachable by BGP: all its sessions with bird are down.");
+    void userTextStaysText() {
+        cluster.create("shop/odd", "<b>x</b><img src=x onerror=document.title=1>");
+        page.awaitText("#problems", "<b>x</b>");
+        page.click("#services a[href='#service=shop%2Fodd']");
+        page.awaitText("#details", "<b>x</b>");
+        assertEquals(0, page.count("main img, #details img"));
+        String rightToLeftOverride = "import('./dom.js').then(dom => dom.element('p', {}, 'a\\u202eb').textContent)";
+        assertEquals("a\\u202eb", browser.evaluate(rightToLeftOverride).asText());
+        page.click("#close");
     }
 
     @Test
     @Order(8)
-    void aControllerThatIsAwayIsSaidAndTheNextOneIsSeenWithoutAReload() {
-        browser.evaluate("window.isSame = true");
+    void detailsViewsHaveUrlsAndTheBackButtonWorks() {
+        page.click("#services a[href='#service=mail%2Fsmtp']");
+        page.awaitText("#details", "mail/smtp is announced by", cluster.address("mail/smtp"), "80/TCP");
+        browser.evaluate("history.back()");
+        browser.await("document.querySelector('#details').hidden", TIMEOUT);
+
+        browser.open(PageCluster.URL + "#node=node-b");
+        page.awaitText("#details", "node-b", "eth0");
+        page.click("#summary a");
+        page.awaitText("#details", "Checks", "passed", "failed");
+        page.click("#pools a[href='#pool=office']");
+        page.awaitText("#details", "Pool office", "203.0.113.8", "L2Advertisement/all", "1 used, 0 free");
+        page.click("#details > div > button");
+        page.awaitRows(List.of("office/first"));
+        page.click("#clear-filters");
+    }
+
+    @Test
+    @Order(9)
+    void anIpConflictIsShownWithItsService() {
+        String ip = cluster.address("git/ssh");
+        Client otherHost = cluster.lab().addClient("other-host", 1);
+        otherHost.host().namespace().ip("addr", "add", ip + "/32", "dev", "eth0");
+        otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(
+                otherHost.mac(), IpAddress.parse(ip), cluster.lab().client().mac()));
+        page.awaitText("#problems", ip, "git/ssh", otherHost.mac().toString());
+        page.click("#services a[href='#service=git%2Fssh']");
+        page.awaitText("#details .problem", otherHost.mac().toString());
+        assertEquals(0, page.count("#details h2 .ok"));
+        page.click("#close");
+    }
+
+    @Test
+    @Order(10)
+    void showsBgpSessionsAndRoutes() {
+        Optional<String> missing = Router.unavailable();
+        Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+        assertEquals(1, page.count("#peers[hidden]"));
+        Bird router = cluster.addRouter();
+        cluster.create("shop/routed", "routed");
+        String prefix = cluster.address("shop/routed") + "/32";
+        assertTrue(Await.until(TIMEOUT, () -> router.nextHops(prefix).size() == 3), "the router has three paths");
+        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-b,node-c'", TIMEOUT);
+        page.awaitText("#peers", "3 of 3 sessions established");
+        page.awaitText("#nodes", "BGP bird: 1 route");
+        page.awaitText("#services", "BGP: node-a, node-b, node-c → bird");
+        browser.await("""
+                !/(shop.|pool )routed/.test(["#problems", "#history"]
+                    .map(section => document.querySelector(section).innerText).join())""", TIMEOUT);
+
+        router.birdc("disable node_b");
+        browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-c'", TIMEOUT);
+        page.awaitText("#problems", "bird", "node-b");
+        page.awaitText("#history", "BGP session with bird down");
+        page.click("#peers a");
+        page.awaitText("#details", "BGP peer bird", "2 of 3 sessions", "node-a: 1 route", "node-b: down");
+        page.click("#close");
+
+        router.kill();
+        page.awaitText("#problems", "shop/routed");
+    }
+
+    @Test
+    @Order(11)
+    void marksStaleDataAndResumesWithoutAReload() {
+        browser.evaluate("window.isSamePage = true");
         cluster.stopController();
-        awaitText("#stale", "the controller does not answer");
-        awaitText("#stale", "kubectl -n metallb-system port-forward");
+        page.awaitText("#stale", "The controller is not responding");
+        page.awaitText("#stale code", "kubectl -n metallb-system port-forward");
+        browser.allowClipboard();
+        page.click("#stale .command button");
+        page.awaitText("#stale .command button", "Copied");
+        assertEquals(
+                browser.evaluate("document.querySelector('#stale code').innerText"),
+                browser.evaluate("navigator.clipboard.readText()"));
+
         cluster.startController();
-        browser.await("document.querySelector('#stale').hidden", PATIENCE);
+        browser.await("document.querySelector('#stale').hidden", TIMEOUT);
         cluster.create("shop/later", "home");
-        awaitText("#nodes", "shop/later");
-        assertTrue(browser.evaluate("window.isSame").asBoolean());
+        page.awaitText("#services", "later");
+        assertTrue(browser.evaluate("window.isSamePage").asBoolean());
     }
 }

@@ -292,7 +292,7 @@ class PluginE2eIT {
     @Test
     @Order(8)
     void uiReportsAPortInUse() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             viewer.run("ui --port " + taken.getLocalPort())
                     .expectError(1, "local port " + taken.getLocalPort() + " is in use");
         }

@@ -1,36 +1,56 @@
-// Elements from data. What users wrote only ever becomes text: nothing here, and nobody who uses it, parses HTML.
+// Builds DOM nodes. Strings always become text nodes; no module parses HTML.
 
-/** An element with properties and children; a child that is a string is text, one that is empty or null is left out. */
+/** Control and formatting characters, except the line feed. Some of them could reorder or hide the text nearby. */
+const INVISIBLE = /(?!\n)[\p{Cc}\p{Cf}]/gu;
+const SHOW_MORE_STEP = 100;
+
+export const byId = id => document.getElementById(id);
+
+/** Replaces the children of an element. Nested arrays are flattened, and false, null and "" are skipped. */
+export function setContent(parent, ...children) {
+  const escape = character => `\\u${character.codePointAt(0).toString(16).padStart(4, "0")}`;
+  parent.replaceChildren(...children.flat(Infinity).filter(Boolean)
+    .map(child => (typeof child === "string" ? child.replace(INVISIBLE, escape) : child)));
+  return parent;
+}
+
+/** Creates an element with the given properties, and children as in setContent. */
 export function element(tag, properties = {}, ...children) {
-  const made = Object.assign(document.createElement(tag), properties);
-  made.append(...children.flat(Infinity).filter(child => child !== null && child !== undefined && child !== ""));
-  return made;
+  return setContent(Object.assign(document.createElement(tag), properties), children);
 }
 
 /**
- * Gives a list one element for each item, in their order. An element stays the same as long as its key is there, also when it comes from another
- * list with the same `known`, and is only filled again when its item says something else: so a link that has the focus keeps it.
+ * Gives a container one child per item. A child is rendered again only when its item changes, so that updates do not
+ * disturb the keyboard focus or a text selection.
  */
-export function fill(list, items, key, contents, known = (list.known ??= new Map())) {
-  const wanted = new Map(items.map(item => [key(item), item]));
-  for (const old of [...list.children]) {
-    if (!wanted.has(old.key)) {
-      old.remove();
-      if (known === list.known) known.delete(old.key);
-    }
+export function renderList(container, items, keyOf, render, tag = "li") {
+  const wanted = new Map(items.map(item => [keyOf(item), item]));
+  const existing = new Map();
+  for (const child of [...container.children]) {
+    if (wanted.has(child.key)) existing.set(child.key, child);
+    else child.remove();
   }
-  let next = list.firstElementChild;
-  for (const [name, item] of wanted) {
-    let row = known.get(name);
-    if (!row) {
-      row = element("li");
-      row.key = name;
-      known.set(name, row);
-    }
-    const text = row.item === item ? row.text : JSON.stringify(item);
-    if (row.text !== text) contents(row, item);
-    Object.assign(row, { item, text });
-    if (row === next) next = next.nextElementSibling;
-    else list.insertBefore(row, next);
+  let next = container.firstElementChild;
+  for (const [key, item] of wanted) {
+    const child = existing.get(key) ?? element(tag, { key });
+    const signature = JSON.stringify(item);
+    if (child.signature !== signature) render(child, item);
+    child.signature = signature;
+    if (child === next) next = next.nextElementSibling;
+    else container.insertBefore(child, next);
   }
+}
+
+/** Renders the first items into the list of a section, followed by a button that shows more. */
+export function renderSection(section, items, initialLimit, keyOf, render) {
+  const limit = section.limit ?? initialLimit;
+  const more = Math.min(items.length - limit, SHOW_MORE_STEP);
+  renderList(section.querySelector("ul"), items.slice(0, limit), keyOf, render);
+  section.button ??= section.appendChild(element("button", { className: "more" }));
+  section.button.hidden = more <= 0;
+  section.button.textContent = `Show ${more} more`;
+  section.button.onclick = () => {
+    section.limit = limit + more;
+    renderSection(section, items, initialLimit, keyOf, render);
+  };
 }

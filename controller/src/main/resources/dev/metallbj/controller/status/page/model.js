@@ -1,75 +1,116 @@
-// What is known of the cluster, and since when. Asks the controller again and again while the page is looked at; draws nothing.
-const PAUSE = 500; // milliseconds between an answer and the next question
-const PATIENCE = 5000; // milliseconds for an answer: all of 10,000 Services are some megabytes
-const PART = 1000; // Services in an answer after which more are to be expected at once: many are told in parts
-const MOVES = 1000;
+// Keeps a copy of the controller's view of the cluster by polling /overview. Does not touch the DOM.
+import { compare, naturalKey } from "./format.js";
 
-/**
- * Objects by name as /overview gives them; one that did not change stays the same object. `moved` has where from and when a Service was seen moving, `answered` when
- * the controller last answered (times by performance.now()), and `failure` why it does not, or "".
- */
-export const known = {
-  services: new Map(), nodes: new Map(), pools: new Map(), peers: new Map(), findings: new Map(), moves: [], moved: new Map(),
-  health: null, version: "", reopen: "kubectl -n metallb-system port-forward deployment/metallb-controller 7480", revision: "", answered: 0, failure: "",
+const POLL_INTERVAL_MILLIS = 500;
+const REQUEST_TIMEOUT_MILLIS = 5000;
+/** The controller sends many Services in batches. After a response with more than this, the next is ready at once. */
+const BATCH_THRESHOLD = 1000;
+const MAX_MOVES = 1000;
+/** How long a Service counts as recently moved. */
+export const RECENT_MOVE_MILLIS = 10000;
+
+export const cluster = {
+  // The rows of /overview, by name. The problems are called "findings" there, and are keyed by ID.
+  services: new Map(), nodes: new Map(), pools: new Map(), peers: new Map(), findings: new Map(),
+  /** The history, newest first. */
+  moves: [],
+  /** The previous node and the time, by Service, of moves that this page has just observed. */
+  recentMoves: new Map(),
+  health: null,
+  installation: null,
+  checks: [],
+  /** The controller's clock minus the browser's, in milliseconds. */
+  clockOffset: 0,
 };
 
-/** Takes an answer over. */
-function learn(answer) {
-  for (const kind of ["services", "nodes", "pools", "peers", "findings"]) {
-    const objects = known[kind], key = kind === "findings" ? "id" : "name", told = answer[kind] ?? [];
-    const names = new Set(told.map(object => object[key]));
-    const gone = answer.whole ? [...objects.keys()].filter(name => !names.has(name)) : answer.gone?.[kind] ?? [];
-    gone.forEach(name => objects.delete(name));
-    for (const object of told) {
-      if (kind === "services") addOrder(object, objects.get(object.name));
-      objects.set(object[key], object);
-    }
-  }
-  known.moves = [...(answer.moves ?? []).toReversed(), ...answer.whole ? [] : known.moves]
-    .sort((a, b) => (a.time < b.time ? 1 : a.time > b.time ? -1 : 0)).slice(0, MOVES);
-  for (const key of ["health", "version", "reopen"]) known[key] = answer[key] ?? known[key];
-}
+export const connection = {
+  revision: "",
+  /** The time of the last successful poll, from performance.now(). */
+  lastResponse: 0,
+  /** Why the last poll failed, or "". */
+  error: "",
+  command: "kubectl -n metallb-system port-forward deployment/metallb-controller 7480",
+};
 
-function addOrder(service, before) {
-  service.addresses ??= [];
-  service.order = (service.addresses[0] ?? "").split(/[.:]/).map(part => part.padStart(4, "0")).join();
-  service.lastNode = service.node || before?.lastNode; // the old node may report that it stopped before the new one that it began
-  if (before?.lastNode && before.lastNode !== service.lastNode) known.moved.set(service.name, { from: before.lastNode, time: performance.now() });
-}
+/** An error response, as opposed to no response. */
+export class RequestError extends Error {}
 
-/** Any question to the controller. Throws what it says when it refuses, with `refused`, or that it does not answer. */
-export async function ask(path) {
+/** Sends a GET request to the controller, and returns a successful response. */
+export async function get(path) {
   let response;
   try {
-    response = await fetch(path, { signal: AbortSignal.timeout(PATIENCE), cache: "no-store" });
+    response = await fetch(path, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS), cache: "no-store" });
   } catch {
-    throw new Error("the controller does not answer.");
+    throw new Error("The controller is not responding.");
   }
   if (!response.ok) {
-    const line = (await response.text()).split("\n")[0];
-    throw Object.assign(new Error(line || `the controller answers ${response.status}.`), { refused: true });
+    const [message] = (await response.text()).split("\n");
+    throw new RequestError(message || `The controller responded with HTTP ${response.status}.`);
   }
-  return response.json();
+  return response;
 }
 
-/** Keeps `known` true from now on, and calls `changed` after each change. */
-export async function follow(changed) {
+/** Polls while the page is visible, and calls onChange after each change. Never returns. */
+export async function poll(onChange) {
   for (;;) {
-    if (document.hidden) await new Promise(seen => document.addEventListener("visibilitychange", seen, { once: true }));
-    let pause = PAUSE;
-    try {
-      const answer = await ask(`overview?after=${encodeURIComponent(known.revision)}`);
-      if (answer.whole || answer.revision !== known.revision) {
-        learn(answer);
-        changed();
-        known.revision = answer.revision; // not before it is drawn: what failed is asked for again
-      }
-      if (answer.services.length > PART) pause = 0;
-      known.answered = performance.now();
-      known.failure = "";
-    } catch (problem) {
-      known.failure = problem.message;
+    if (document.hidden) {
+      await new Promise(resolve => document.addEventListener("visibilitychange", resolve, { once: true }));
     }
-    await new Promise(later => setTimeout(later, pause));
+    let delay = POLL_INTERVAL_MILLIS;
+    try {
+      const update = await (await get(`overview?after=${encodeURIComponent(connection.revision)}`)).json();
+      if (update.whole || update.revision !== connection.revision) {
+        apply(update);
+        onChange();
+      }
+      // The revision advances only after rendering, so that an update that failed is requested again.
+      Object.assign(connection, { revision: update.revision, lastResponse: performance.now(), error: "" });
+      if (update.services.length > BATCH_THRESHOLD) delay = 0;
+    } catch (e) {
+      connection.error = e.message;
+    }
+    await new Promise(resolve => setTimeout(resolve, delay));
   }
 }
+
+/** Applies a response, which has either the whole state or the changes since the requested revision. */
+function apply(update) {
+  for (const [name, { time }] of cluster.recentMoves) {
+    if (performance.now() - time > RECENT_MOVE_MILLIS) cluster.recentMoves.delete(name);
+  }
+  update.services.forEach(prepareService);
+  for (const kind of ["services", "nodes", "pools", "peers", "findings"]) {
+    if (update.whole) cluster[kind].clear();
+    update.gone[kind].forEach(key => cluster[kind].delete(key));
+    update[kind].forEach(row => cluster[kind].set(row.id ?? row.name, row));
+  }
+  cluster.moves = [...update.moves, ...(update.whole ? [] : cluster.moves)]
+    .sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, MAX_MOVES);
+  const { health, installation, checks } = update;
+  Object.assign(cluster, { health, installation, checks, clockOffset: Date.parse(update.time) - Date.now() });
+  connection.command = update.reopen;
+}
+
+/** Adds the derived fields that sorting and filtering use, and records a move. */
+function prepareService(service) {
+  [service.namespace, service.shortName] = service.name.split("/");
+  service.nodes = [...new Set([service.node, ...service.routedBy])].filter(Boolean);
+  service.nameKey = `${naturalKey(service.namespace)} ${naturalKey(service.shortName)}`;
+  service.ipKey = service.addresses.length ? ipKey(service.addresses[0]) : "~";
+  // The old node may withdraw the IP before the new node reports it.
+  const previousNode = cluster.services.get(service.name)?.lastNode;
+  service.lastNode = service.node || previousNode;
+  if (previousNode && previousNode !== service.lastNode) {
+    cluster.recentMoves.set(service.name, { from: previousNode, time: performance.now() });
+  }
+}
+
+/** Returns a key that sorts IPs numerically, with IPv4 first. */
+function ipKey(ip) {
+  if (!ip.includes(":")) return `4${naturalKey(ip)}`;
+  const [head, tail = []] = ip.split("::").map(half => (half ? half.split(":") : []));
+  const zeros = Array(Math.max(0, 8 - head.length - tail.length)).fill("");
+  return `6${[...head, ...zeros, ...tail].map(group => group.padStart(4, "0")).join("")}`;
+}
+
+export const byIp = (a, b) => compare(a.ipKey, b.ipKey) || compare(a.nameKey, b.nameKey);

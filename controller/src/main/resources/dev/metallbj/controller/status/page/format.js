@@ -1,0 +1,82 @@
+// Formats numbers, times, severities, links and commands.
+import { element } from "./dom.js";
+
+const ICONS = { error: "✕", warning: "!", unknown: "?", ok: "✓" };
+const SEVERITY_ORDER = Object.keys(ICONS);
+const COPIED_NOTICE_MILLIS = 2000;
+
+const NUMBER = new Intl.NumberFormat("en");
+// This locale writes dates in ISO 8601 order.
+const TIMESTAMP = new Intl.DateTimeFormat("sv-SE", {
+  year: "numeric", month: "2-digit", day: "2-digit", hour: "2-digit", minute: "2-digit", second: "2-digit",
+  timeZoneName: "short",
+});
+
+export const number = value => NUMBER.format(value);
+
+/** Returns "1 node" or "1,234 nodes". */
+export const plural = (count, noun) => `${number(count)} ${noun}${count === 1 ? "" : "s"}`;
+
+/** Returns a key that sorts "node-9" before "node-10". */
+export const naturalKey = text => text.replace(/\d+/g, digits => digits.padStart(10, "0"));
+
+export const compare = (a, b) => (a < b ? -1 : a > b ? 1 : 0);
+
+/** Returns 0 for the most severe level. */
+export const severityRank = level => SEVERITY_ORDER.indexOf(level);
+
+export const bySeverityAndName = (a, b) =>
+  severityRank(a.level) - severityRank(b.level) || compare(naturalKey(a.name), naturalKey(b.name));
+
+/** Returns the icon of a level. Screen readers announce the level's name. */
+export const icon = level =>
+  element("span", { className: `icon ${level}`, role: "img", ariaLabel: level }, ICONS[level]);
+
+/** Returns the state of a Service or node, with "NotAnnounced" written as "Not announced". */
+export const stateLabel = ({ level, status }) =>
+  element("span", { className: `state ${level}` }, icon(level), statusText(status));
+
+export const statusText = status => status.replace(/(?<=.)[A-Z]/g, letter => ` ${letter.toLowerCase()}`);
+
+/** Returns a link that opens the details view of an object. */
+export const link = (kind, name, content = name) =>
+  element("a", { href: `#${kind}=${encodeURIComponent(name)}` }, content);
+
+/** Returns comma-separated links. */
+export const links = (kind, names) => names.map((name, index) => [index > 0 && ", ", link(kind, name)]);
+
+/** Returns a definition list from [term, value] pairs, without those that have no value. */
+export const definitions = pairs => pairs.filter(([, value]) => value && value.length !== 0)
+  .map(([term, value]) => element("div", {}, element("dt", {}, term), element("dd", {}, value)));
+
+/** Returns a date and time in the browser's time zone. */
+export const timestamp = time => element("time", { dateTime: time }, TIMESTAMP.format(new Date(time)));
+
+/** Returns a duration as kubectl writes ages: "45s", "5m", "3h" or "12d". */
+export function age(millis) {
+  const seconds = Math.max(0, Math.floor(millis / 1000));
+  if (seconds < 120) return `${seconds}s`;
+  if (seconds < 2 * 3600) return `${Math.floor(seconds / 60)}m`;
+  return seconds < 2 * 86400 ? `${Math.floor(seconds / 3600)}h` : `${Math.floor(seconds / 86400)}d`;
+}
+
+/** Returns a command in monospace, with a button that copies it. */
+export function command(text) {
+  const code = element("code", {}, text.split(/(\s+)/).map(word => (word.trim() ? element("span", {}, word) : word)));
+  const button = element("button", {}, "Copy");
+  button.onclick = async () => {
+    try {
+      await navigator.clipboard.writeText(code.textContent);
+      button.textContent = "Copied";
+    } catch {
+      getSelection().selectAllChildren(code);
+      button.textContent = "Selected";
+    }
+    setTimeout(() => (button.textContent = "Copy"), COPIED_NOTICE_MILLIS);
+  };
+  return element("span", { className: "command" }, code, button);
+}
+
+/** Formats a fix from the controller, in which commands are between backticks. A period after one is dropped. */
+export const withCommands = text =>
+  text.split(/`([^`]+)`\.?/).map((part, index) => (index % 2 ? command(part) : part));

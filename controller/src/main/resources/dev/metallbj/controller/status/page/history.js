@@ -1,0 +1,71 @@
+// The history of IP moves and BGP session changes. Related entries share one line.
+import { byId, element, renderSection, setContent } from "./dom.js";
+import { link, links, plural, timestamp } from "./format.js";
+import { cluster } from "./model.js";
+
+const INITIAL_LINES = 8;
+const NAMED_SERVICES = 3;
+/** Entries with the same nodes and cause, or the same peer and reason, are grouped if they are this close in time. */
+const GROUP_GAP_MILLIS = 5000;
+
+const CAUSES = { rules: "config change", asked: "manual", new: "", withdrawn: "" };
+const SESSION_CHANGES = {
+  SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "in use by another daemon",
+};
+
+export function renderHistory() {
+  const changes = [...cluster.peers.values()].flatMap(peer => peer.changes);
+  renderSection(byId("history"), group([...cluster.moves, ...changes]), INITIAL_LINES, line => line.key, renderLine);
+}
+
+/** Returns the list items for some moves or session changes. */
+export const historyLines = entries => group(entries).map(line => renderLine(element("li"), line));
+
+/** Returns lines of related entries, newest first. */
+function group(entries) {
+  const lines = [];
+  const lastOfKind = new Map();
+  for (const entry of entries.toSorted((a, b) => Date.parse(b.time) - Date.parse(a.time))) {
+    const kind = (entry.peer ? [entry.peer, entry.reason] : [entry.from, entry.to, entry.cause]).join();
+    const line = lastOfKind.get(kind);
+    // A session that stays down repeats its Event, so those are grouped until something else happens.
+    const isRepeat = entry.peer && line === lines.at(-1);
+    if (line && (isRepeat || Date.parse(line.entries.at(-1).time) - Date.parse(entry.time) < GROUP_GAP_MILLIS)) {
+      line.entries.push(entry);
+    } else {
+      lines.push({ key: `${entry.time} ${kind}`, entries: [entry] });
+      lastOfKind.set(kind, lines.at(-1));
+    }
+  }
+  return lines;
+}
+
+function renderLine(row, { entries }) {
+  const [summary, ...notes] = entries[0].peer ? describeSessionChanges(entries) : describeMoves(entries);
+  const note = notes.filter(Boolean).join(", ");
+  return setContent(row, timestamp(entries[0].time),
+    element("div", {}, summary, note && [" ", element("small", {}, `(${note})`)]));
+}
+
+function describeMoves(moves) {
+  const [{ from, to, cause, text }] = moves;
+  const services = [...new Set(moves.map(move => move.service))];
+  const subject = services.length > NAMED_SERVICES ? plural(services.length, "Service") : links("service", services);
+  const action = !to ? ` withdrawn${from && ` from ${from}`}` : from && from !== to ? ` moved from ${from} to ${to}`
+    : ` announced by ${to}`;
+  const downtime = Math.max(...moves.map(move => move.silentMillis));
+  return [
+    [subject, action],
+    CAUSES[cause] ?? cause,
+    downtime > 0 && `down for ${downtime < 1000 ? `${downtime} ms` : `${(downtime / 1000).toFixed(1)} s`}`,
+    !to && services.length === 1 && text,
+  ];
+}
+
+function describeSessionChanges(changes) {
+  const [{ peer, reason, text }] = changes;
+  return [
+    ["BGP session with ", link("peer", peer), ` ${SESSION_CHANGES[reason] ?? reason}`],
+    changes.length > 1 ? `${plural(changes.length, "Event")}, the latest: ${text}` : text,
+  ];
+}

@@ -1,0 +1,181 @@
+// The Services table. Its filters and sort order are kept in the URL's query, so that a view can be shared.
+import { byId, element, renderList, setContent } from "./dom.js";
+import {
+  age, compare, link, links, naturalKey, number, plural, severityRank, stateLabel, statusText,
+} from "./format.js";
+import { cluster } from "./model.js";
+
+const PAGE_SIZE = 15;
+const NAMED_NODES = 3;
+const IP_PATTERN = /^(\d+\.){3}\d+$|^[\da-f]*:[\da-f:.]+$/;
+
+/** For each column: its heading, the key by which it sorts, and the content of a cell. */
+const COLUMNS = {
+  namespace: { title: "Namespace", key: service => service.nameKey, cell: service => service.namespace },
+  name: {
+    title: "Name",
+    key: service => naturalKey(service.shortName),
+    cell: service => link("service", service.name, service.shortName),
+  },
+  ip: {
+    title: "External IP",
+    key: service => service.ipKey,
+    cell: service => service.addresses.length > 0 && element("span", { className: "ip" }, service.addresses.join("\n")),
+  },
+  pool: {
+    title: "Pool",
+    key: service => naturalKey(service.pool),
+    cell: service => service.pool && link("pool", service.pool),
+  },
+  node: { title: "Announced by", key: service => naturalKey(service.nodes.join()), cell: announcers },
+  state: { title: "State", key: service => severityRank(service.level) + service.status, cell: stateLabel },
+  age: {
+    title: "Age",
+    key: service => -Date.parse(service.created) || 0,
+    cell: ({ created }) => created && element("time", { dateTime: created, title: created }, ageSince(created)),
+  },
+};
+
+/** For each drop-down filter: the text of its first option, and a Service's values. */
+const FILTERS = {
+  namespace: { all: "All namespaces", values: service => [service.namespace] },
+  pool: { all: "All pools", values: service => [service.pool] },
+  node: { all: "All nodes", values: service => service.nodes },
+  state: { all: "All states", values: service => [service.status], label: statusText },
+};
+
+const section = byId("services");
+let query = new URLSearchParams(location.search);
+let page = 0;
+let matches = [];
+
+const parameter = name => query.get(name) ?? "";
+const searchText = () => parameter("search").trim().toLowerCase();
+const ageSince = time => age(Date.now() + cluster.clockOffset - Date.parse(time));
+
+/** Returns the sort column, and 1 or -1 for its direction. By default, Services with a problem come first. */
+function sortOrder() {
+  const column = parameter("sort").replace(/^-/, "");
+  return Object.hasOwn(COLUMNS, column) ? [column, parameter("sort") === column ? 1 : -1] : ["state", 1];
+}
+
+/** Replaces the filters, and scrolls to the table. */
+export function filterServices(filters) {
+  query = new URLSearchParams({ sort: parameter("sort") });
+  changeQuery(filters);
+  section.scrollIntoView({ block: "nearest" });
+  section.dispatchEvent(new Event("filter", { bubbles: true }));
+}
+
+function changeQuery(changes) {
+  const parameters = { ...Object.fromEntries(query), ...changes };
+  query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
+  history.replaceState(null, "", `${location.pathname}${query.size ? `?${query}` : ""}${location.hash}`);
+  page = 0;
+  renderServices();
+}
+
+export function renderServices() {
+  const services = [...cluster.services.values()];
+  matches = sorted(filtered(services));
+  page = Math.max(0, Math.min(page, Math.ceil(matches.length / PAGE_SIZE) - 1));
+  const rows = matches.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE);
+  renderList(section.querySelector("tbody"), rows, service => service.name, renderRow, "tr");
+  renderControls(services);
+  renderPager(rows.length);
+}
+
+function filtered(services) {
+  const selected = Object.entries(FILTERS).filter(([name]) => parameter(name))
+    .map(([name, { values }]) => [values, parameter(name)]);
+  const [text, problem] = [searchText(), parameter("problem")];
+  const hasText = service => [service.name, ...service.addresses, service.pool, ...service.nodes, service.text]
+    .some(value => value.toLowerCase().includes(text));
+  return services.filter(service => selected.every(([values, wanted]) => values(service).includes(wanted))
+    && (!problem || service.problems.includes(problem))
+    && (!text || hasText(service)));
+}
+
+function sorted(services) {
+  const [column, direction] = sortOrder();
+  return services.map(service => [COLUMNS[column].key(service), service])
+    .sort(([keyA, a], [keyB, b]) => direction * compare(keyA, keyB) || compare(a.nameKey, b.nameKey))
+    .map(([, service]) => service);
+}
+
+function renderRow(row, service) {
+  setContent(row, Object.values(COLUMNS).map(({ cell }) => element("td", {}, cell(service) || "–")));
+}
+
+function announcers({ node, routedBy, peers }) {
+  if (routedBy.length === 0) return node && link("node", node);
+  return [
+    node && [link("node", node), "; "],
+    "BGP: ", routedBy.length > NAMED_NODES ? plural(routedBy.length, "node") : links("node", routedBy),
+    " → ", links("peer", peers),
+  ];
+}
+
+function renderControls(services) {
+  for (const [name, { all, values, label = String }] of Object.entries(FILTERS)) {
+    const select = section.querySelector(`select[name=${name}]`);
+    const options = [...new Set(["", parameter(name), ...services.flatMap(values)])]
+      .sort((a, b) => compare(naturalKey(a), naturalKey(b)));
+    renderList(select, options, String,
+      (option, value) => setContent(Object.assign(option, { value }), value ? label(value) : all), "option");
+    if (select.value !== parameter(name)) select.value = parameter(name);
+  }
+  if (byId("search").value !== parameter("search")) byId("search").value = parameter("search");
+  byId("clear-filters").hidden = !["search", "problem", ...Object.keys(FILTERS)].some(parameter);
+  const [column, direction] = sortOrder();
+  for (const heading of section.querySelectorAll("th")) {
+    heading.ariaSort = heading.dataset.column !== column ? null : direction > 0 ? "ascending" : "descending";
+  }
+}
+
+function renderPager(shown) {
+  const first = page * PAGE_SIZE;
+  const isPaged = matches.length > PAGE_SIZE;
+  const problem = parameter("problem") && (cluster.findings.get(parameter("problem"))?.title ?? "resolved");
+  const text = (isPaged ? `${number(first + 1)}–${number(first + shown)} of ` : "")
+    + plural(matches.length, "Service") + (problem && ` with the problem: ${problem}`);
+  const lookup = shown === 0 && IP_PATTERN.test(searchText()) ? [". ", `Look up ${searchText()}`] : [];
+  if (byId("matches").textContent !== text + lookup.join("")) {
+    setContent(byId("matches"), text, lookup.length > 0 && [lookup[0], link("address", searchText(), lookup[1])]);
+  }
+  Object.assign(byId("previous-page"), { hidden: !isPaged, disabled: page === 0 });
+  Object.assign(byId("next-page"), { hidden: !isPaged, disabled: first + shown >= matches.length });
+}
+
+/** Opens the IP or node that the search field names exactly, or else the first matching Service. */
+function openSearchResult() {
+  if (IP_PATTERN.test(searchText())) link("address", searchText()).click();
+  else if (cluster.nodes.has(searchText())) link("node", searchText()).click();
+  else if (matches.length > 0) link("service", matches[0].name).click();
+}
+
+function turnPage(step) {
+  page += step;
+  renderServices();
+}
+
+setContent(section.querySelector("thead tr"), Object.entries(COLUMNS).map(([column, { title }]) => {
+  const onclick = () => changeQuery({ sort: sortOrder().join() === `${column},1` ? `-${column}` : column });
+  const heading = element("th", { scope: "col" }, element("button", { onclick }, title));
+  heading.dataset.column = column;
+  return heading;
+}));
+byId("filters").addEventListener("input", ({ target }) => changeQuery({ [target.name]: target.value }));
+byId("search").addEventListener("keydown", ({ key }) => key === "Enter" && openSearchResult());
+byId("clear-filters").onclick = () => filterServices({});
+byId("previous-page").onclick = () => turnPage(-1);
+byId("next-page").onclick = () => turnPage(1);
+// The back button can return to a history entry with other filters.
+addEventListener("popstate", () => {
+  query = new URLSearchParams(location.search);
+  renderServices();
+});
+setInterval(() => section.querySelectorAll("time").forEach(time => {
+  const text = ageSince(time.dateTime);
+  if (time.textContent !== text) time.textContent = text;
+}), 1000);
