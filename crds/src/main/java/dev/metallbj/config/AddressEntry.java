@@ -7,7 +7,7 @@ import static dev.metallbj.config.ConfigProblem.Rule.RANGE_REVERSED;
 
 import java.util.Optional;
 
-/** The text of one entry of {@code spec.addresses}: a CIDR block or a range (behaviour 1.1). */
+/** Parses one entry of {@code spec.addresses}, which is a CIDR block or a range (behaviour 1.1). */
 public final class AddressEntry {
     private static final int V4_BITS = 32;
     private static final int V6_BITS = 128;
@@ -18,10 +18,10 @@ public final class AddressEntry {
     private AddressEntry() {}
 
     /**
-     * The addresses that the entry stands for. Text with a {@code -} is a range, everything else a block. Blanks at the ends and around the dash do
-     * not count.
+     * Parses an entry. An entry that contains a {@code -} is a range, and any other is a CIDR block. Whitespace at the
+     * ends and around the hyphen is ignored.
      *
-     * @throws InvalidTextException if it is neither
+     * @throws InvalidTextException if the entry is neither
      */
     public static IpRange parse(String text) throws InvalidTextException {
         String entry = Blanks.trim(text);
@@ -34,8 +34,8 @@ public final class AddressEntry {
     }
 
     /**
-     * What a block means that is written with an address inside it: many who write so mean that one alone. To be read after the entry; empty for every
-     * other entry.
+     * Returns a warning if the entry is a CIDR block with host bits set, because users often mean only that one
+     * address. The warning continues a sentence that begins with the entry.
      */
     public static Optional<String> warning(String text) {
         String entry = Blanks.trim(text);
@@ -62,7 +62,7 @@ public final class AddressEntry {
         }
     }
 
-    /** The block of one address. */
+    /** Returns the CIDR block that contains only this address. */
     static String single(IpAddress address) {
         return address + (address.isV4() ? "/32" : "/128");
     }

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds entries of {@code addresses}, of one pool or several, that have addresses in common (behaviour 1.1). */
+/** Finds overlapping entries of {@code spec.addresses}, within a pool or across pools (behaviour 1.1). */
 public final class AddressOverlaps {
     /**
-     * One entry that could be parsed.
+     * A successfully parsed entry.
      *
-     * @param object the pool, as messages name it
-     * @param field the entry's place in the pool, such as {@code spec.addresses[2]}
-     * @param text as the user wrote it
+     * @param object the pool, as named in messages
+     * @param field the entry's path in the pool, such as {@code spec.addresses[2]}
+     * @param text the entry as the user wrote it
      */
     public record Entry(String object, String field, String text, IpRange range) {}
 
@@ -25,8 +25,8 @@ public final class AddressOverlaps {
     private AddressOverlaps() {}
 
     /**
-     * One problem for each entry that overlaps one with a lower or equal first address, so at most one an entry; O(n log n). Of the two
-     * the one that stands later in {@code entries} is to correct.
+     * Returns one problem for each entry that overlaps an entry with a lower or equal first address. The problem is
+     * attributed to whichever of the two comes later in {@code entries}. Takes O(n log n) time.
      */
     public static List<ConfigProblem> find(List<Entry> entries) {
         List<Placed> sorted = new ArrayList<>(entries.size());
@@ -36,7 +36,7 @@ public final class AddressOverlaps {
         sorted.sort(BY_FIRST_ADDRESS);
         List<ConfigProblem> problems = new ArrayList<>();
         for (int i = 1, widest = 0; i < sorted.size(); i++) {
-            // The one that reaches furthest so far overlaps this one if any before it does.
+            // If any earlier entry overlaps this one, the entry with the highest last address does.
             if (sorted.get(widest)
                     .entry()
                     .range()

@@ -1,13 +1,13 @@
 package dev.metallbj.config;
 
 /**
- * Blanks as browsers, word processors and chats leave them around what people copy. No address and no name in Kubernetes has any, so at the ends of such a
- * text they mean nothing.
+ * Handles the whitespace that browsers, word processors and chat tools leave around copied text. Addresses and
+ * Kubernetes names never contain whitespace, so it is safe to trim.
  */
 public final class Blanks {
     private Blanks() {}
 
-    /** The text without what is blank at its ends: Unicode's white space, as for Go's {@code TrimSpace}, and characters that nobody sees. */
+    /** Removes leading and trailing invisible characters and Unicode whitespace (as in Go's {@code TrimSpace}). */
     public static String trim(String text) {
         int start = 0;
         int end = text.length();
@@ -20,12 +20,12 @@ public final class Blanks {
         return text.substring(start, end);
     }
 
-    /** Whether the character leaves room between two others. */
+    /** Returns whether the character is Unicode whitespace, including non-breaking spaces. */
     public static boolean isSpace(int c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x85;
     }
 
-    /** Soft hyphen, spaces and joiners without width, marks for the direction of writing, byte order mark. */
+    /** Matches the soft hyphen, zero-width spaces and joiners, bidirectional marks and the byte order mark. */
     static boolean isInvisible(int c) {
         return c == 0xad
                 || c == 0x180e

@@ -18,12 +18,12 @@ public record Cidr(IpAddress base, int prefixLength) {
         }
     }
 
-    /** The block of that prefix length which contains the address. */
+    /** Returns the block of this prefix length that contains the address. */
     public static Cidr containing(IpAddress address, int prefixLength) {
         return new Cidr(lowest(address, bits(address) - prefixLength), prefixLength);
     }
 
-    /** The largest block that starts at {@code start} and does not go beyond {@code last}. */
+    /** Returns the largest block that starts at {@code start} and does not extend beyond {@code last}. */
     static Cidr largestAt(IpAddress start, IpAddress last) {
         int hostBits = 0;
         int bits = bits(start);
@@ -35,15 +35,16 @@ public record Cidr(IpAddress base, int prefixLength) {
         return new Cidr(start, bits - hostBits);
     }
 
-    /** The highest address of the block. Of an IPv6 block it may be IPv4-mapped, which {@link #range()} does not allow. */
+    /** Returns the highest address. For an IPv6 block it may be IPv4-mapped, which {@link #range()} rejects. */
     IpAddress last() {
         return highest(base, bits(base) - prefixLength);
     }
 
     /**
-     * All addresses of the block.
+     * Returns all addresses of the block.
      *
-     * @throws IllegalArgumentException for an IPv6 block that ends inside {@code ::ffff:0:0/96}, as those addresses are IPv4
+     * @throws IllegalArgumentException for an IPv6 block that ends inside {@code ::ffff:0:0/96}, because those
+     *     addresses are IPv4
      */
     public IpRange range() {
         return new IpRange(base, last());
@@ -66,7 +67,7 @@ public record Cidr(IpAddress base, int prefixLength) {
         return new IpAddress(address.high() | mask(hostBits - 64), address.low() | mask(hostBits));
     }
 
-    // The lowest `bits` bits of a long set; all for 64 and more, none for 0 and less.
+    // Returns a long with the lowest `bits` bits set. The count is clamped to between 0 and 64.
     private static long mask(int bits) {
         if (bits <= 0) {
             return 0;

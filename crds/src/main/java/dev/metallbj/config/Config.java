@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All pools and advertisements of the operator's namespace at one moment.
+ * A snapshot of all pools and advertisements in the operator's namespace.
  *
- * <p>Built by the parser in {@code dev.metallbj.crd} after validation; no two ranges in it overlap.
+ * <p>The parser in {@code dev.metallbj.crd} builds it after validation, so its ranges never overlap.
  */
 public final class Config {
-    /** No pools, so that nothing is allocated or announced. */
+    /** A configuration without pools, under which nothing is allocated or announced. */
     public static final Config EMPTY = new Config(List.of(), List.of());
 
     private record OwnedRange(IpRange range, Pool pool) {}
 
     private final TreeMap<String, Pool> pools = new TreeMap<>();
     private final List<L2Advertisement> advertisements;
-    // By the first address, one map a family: an IPv4 address lies numerically inside ::/0.
+    // The ranges by first address. Each family has its own map, because IPv4 addresses lie numerically inside ::/0.
     private final Map<IpFamily, TreeMap<IpAddress, OwnedRange>> ranges = new HashMap<>();
     private final Map<String, List<L2Advertisement>> advertisementsByPool = new HashMap<>();
 
@@ -44,14 +44,14 @@ public final class Config {
         advertisementsByPool.replaceAll((_, selecting) -> List.copyOf(selecting));
     }
 
-    /** Of each pool, by its name. */
+    /** Returns the labels of each pool, by pool name. */
     public static Map<String, Map<String, String>> labels(List<Pool> pools) {
         Map<String, Map<String, String>> labels = new HashMap<>();
         pools.forEach(pool -> labels.put(pool.name(), pool.labels()));
         return labels;
     }
 
-    /** In the order of their names. */
+    /** Returns the pools, sorted by name. */
     public List<Pool> pools() {
         return List.copyOf(pools.values());
     }
@@ -64,7 +64,7 @@ public final class Config {
         return Optional.ofNullable(pools.get(name));
     }
 
-    /** The pool that may give out this address; O(log n) in the number of ranges. */
+    /** Returns the pool that may assign this address. Takes O(log n) time in the number of ranges. */
     public Optional<Pool> poolOf(IpAddress address) {
         TreeMap<IpAddress, OwnedRange> ofFamily = ranges.get(address.family());
         if (ofFamily == null) {
@@ -78,7 +78,7 @@ public final class Config {
         return pool.avoidBuggyIps() && address.confusesBuggyDevices() ? Optional.empty() : Optional.of(pool);
     }
 
-    /** The advertisements that select the pool, each once, in the order of the configuration; none for an unknown pool. */
+    /** Returns the advertisements that select the pool, in configuration order; none if the pool is unknown. */
     public List<L2Advertisement> advertisementsOf(String pool) {
         return advertisementsByPool.getOrDefault(pool, List.of());
     }

@@ -1,20 +1,20 @@
 package dev.metallbj.config;
 
 /**
- * One thing in the configuration that cannot be accepted.
+ * A validation error in the configuration.
  *
- * @param rule the rule that is broken
- * @param object kind, namespace and name of the object to correct
- * @param field path of the field inside the object, such as {@code spec.addresses[2]}
- * @param value what stands there; empty when something is missing
- * @param explanation what is wrong and what would be right, to be read after the value
+ * @param rule the rule that is violated
+ * @param object the kind, namespace and name of the object to correct
+ * @param field the path of the field in the object, such as {@code spec.addresses[2]}
+ * @param value the field's value, or empty if it is missing
+ * @param explanation the error and the suggested fix, worded to follow the value
  */
 public record ConfigProblem(Rule rule, String object, String field, String value, String explanation) {
-    /** What a configuration must not say (behaviour 1); one constant for each class of error, for tests and metrics. */
+    /** The classes of validation errors (behaviour 1), for tests and metrics. */
     public enum Rule {
-        /** Two entries of {@code addresses}, of one pool or two, have an address in common. */
+        /** Two entries of {@code addresses} overlap, within a pool or across pools. */
         OVERLAP,
-        /** Two pools have one name. */
+        /** Two pools have the same name. */
         DUPLICATE_POOL,
         /** A pool has no name. */
         NO_NAME,
@@ -26,11 +26,11 @@ public record ConfigProblem(Rule rule, String object, String field, String value
         BAD_RANGE,
         /** An entry is neither a CIDR block nor a range. */
         BAD_CIDR,
-        /** A range from one address family to the other. */
+        /** The ends of a range are in different IP families. */
         MIXED_FAMILIES,
         /** A namespace is listed twice. */
         DUPLICATE_NAMESPACE,
-        /** Two selectors of one list mean the same. */
+        /** A list contains two equivalent selectors. */
         DUPLICATE_SELECTOR,
         /** A pool is listed twice in an advertisement. */
         DUPLICATE_POOL_NAME,
@@ -38,19 +38,19 @@ public record ConfigProblem(Rule rule, String object, String field, String value
         DUPLICATE_EXPRESSION,
         /** A label name, label value or operator that Kubernetes does not accept. */
         BAD_SELECTOR,
-        /** A BFDProfile, Secret or community that is named is missing or of no use; another object can mend that. */
+        /** A referenced BFDProfile, Secret or community is missing or invalid. The fix may be in another object. */
         UNRESOLVED_REFERENCE,
-        /** Everything else. */
+        /** Any other error. */
         OTHER
     }
 
-    /** Characters of a value that are shown; the longest that is right, a range of IPv6 addresses, has 81. */
+    /** The length at which a value is truncated. The longest valid one, an IPv6 range, has 81 characters. */
     private static final int SHOWN_VALUE = 120;
 
-    /** Characters of an explanation that are shown; those without a long value in them stay below. */
+    /** The length at which an explanation is truncated. Only one that quotes a long value reaches it. */
     private static final int SHOWN_EXPLANATION = 600;
 
-    /** One sentence with object, field, value and what would be right. A value that nobody would read to its end is cut. */
+    /** Returns one sentence with the object, field, value and suggested fix. Long values are truncated. */
     @Override
     public String toString() {
         String shown = value.isEmpty() ? "" : " \"" + beginning(value, SHOWN_VALUE) + "\"";

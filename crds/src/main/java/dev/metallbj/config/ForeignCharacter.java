@@ -3,19 +3,19 @@ package dev.metallbj.config;
 import java.util.Optional;
 
 /**
- * A character that no address and no name in Kubernetes has, though it may look like one that they have: word processors make a dash of a hyphen, and
- * some keyboards write digits of double width. Messages name it, because the text alone shows what seems to be right.
+ * A non-ASCII character, which addresses and Kubernetes names cannot contain. It may resemble a valid one: word
+ * processors replace hyphens with dashes, and some keyboards produce full-width digits. Error messages name the
+ * character, because the text itself appears to be correct.
  *
- * @param codePoint of the character
- * @param before what stands before it
+ * @param before the text that precedes the character
  */
 public record ForeignCharacter(int codePoint, String before) {
     private static final int LAST_ASCII = 0x7f;
 
-    /** Characters of {@code before} that are shown. */
+    /** The maximum number of characters of {@code before} in a message. */
     private static final int SHOWN = 40;
 
-    /** The first one in a text; white space is not meant. */
+    /** Finds the first non-ASCII character that is not whitespace. */
     public static Optional<ForeignCharacter> in(String text) {
         for (int i = 0; i < text.length(); i++) {
             int c = text.codePointAt(i);
@@ -26,14 +26,14 @@ public record ForeignCharacter(int codePoint, String before) {
         return Optional.empty();
     }
 
-    /** The text with a keyboard's characters in place of those that look like them, and without those that nobody sees. */
+    /** Replaces lookalike characters with their ASCII equivalents, and removes invisible characters. */
     public static String replaceAll(String text) {
         StringBuilder plain = new StringBuilder(text.length());
         text.codePoints().forEach(c -> plain.append(lookalike(c).orElseGet(() -> Character.toString(c))));
         return plain.toString();
     }
 
-    /** For example {@code U+2013 (EN DASH) after "192.0.2.1", where "-" belongs}. */
+    /** Returns a description such as {@code U+2013 (EN DASH) after "192.0.2.1", instead of "-"}. */
     @Override
     public String toString() {
         String name = Character.getName(codePoint);
@@ -52,7 +52,7 @@ public record ForeignCharacter(int codePoint, String before) {
         return " after \"" + before.substring(splitsCharacter ? start + 1 : start) + "\"";
     }
 
-    /** What a keyboard has for it; empty text = nothing, as the character is not seen. */
+    /** Returns the ASCII equivalent, which is the empty string for an invisible character. */
     private static Optional<String> lookalike(int c) {
         if (c <= LAST_ASCII) {
             return Optional.empty();
@@ -67,7 +67,7 @@ public record ForeignCharacter(int codePoint, String before) {
             return Optional.of(Integer.toString(Character.digit(c, 10)));
         }
         return switch (c) {
-            case 0x02d7, 0x2043, 0x2212 -> Optional.of("-"); // minus signs and a bullet, which Unicode calls no dashes
+            case 0x02d7, 0x2043, 0x2212 -> Optional.of("-"); // not in Unicode's dash category
             case 0x2044, 0x2215 -> Optional.of("/");
             default -> Character.getType(c) == Character.DASH_PUNCTUATION ? Optional.of("-") : Optional.empty();
         };

@@ -3,23 +3,23 @@ package dev.metallbj.config;
 import java.util.Optional;
 
 /**
- * The node where the addresses of a Service are at home, as its annotation says it: {@code NODE@REVISION} (behaviour 5.9).
+ * The home node of a Service's IPs, written as {@code NODE@REVISION} (behaviour 5.9).
  *
- * @param name of the node; whether there is one of this name is not known here
- * @param revision of the API server's store from which on it is the home: a home that was written later than another one has a higher one. 0 where the
- *     store's revisions are no numbers
+ * @param name the node's name; the node may not exist
+ * @param revision the resourceVersion at which the node became the home node, so a later home node has a higher one; 0
+ *     if the API server's resourceVersions are not numeric
  */
 public record HomeNode(String name, long revision) {
-    /** The annotation of a Service. An empty value asks the controller for another home. */
+    /** The Service annotation. An empty value asks the controller to choose another home node. */
     public static final String ANNOTATION = "metallb.io/home";
 
     /**
-     * Reads an annotation. A user may leave the revision out: then it is the Service's own, and so it is for one that is higher, which has to be of another
-     * cluster. Blanks at the ends do not count.
+     * Parses the annotation, ignoring surrounding whitespace. The Service's own resourceVersion replaces a revision
+     * that is omitted, and one that is higher, which must come from another cluster.
      *
-     * @param annotation its value; empty when the Service has none
-     * @param revision {@code metadata.resourceVersion} of the Service; 0 if that is no number
-     * @return empty where no home is named, or nobody can tell which
+     * @param annotation the annotation's value, or empty if the Service has none
+     * @param revision the Service's {@code metadata.resourceVersion}, or 0 if it is not numeric
+     * @return empty if the value is empty or malformed
      */
     public static Optional<HomeNode> parse(String annotation, long revision) {
         String text = Blanks.trim(annotation);
@@ -38,12 +38,12 @@ public record HomeNode(String name, long revision) {
         return Optional.of(new HomeNode(name, revision == 0 ? written : Math.min(written, revision)));
     }
 
-    /** The annotation's value. Where it differs from what {@link #parse} was given, that one lacks its revision, or has one that means nothing here. */
+    /** Returns the canonical form. It differs from the input of {@link #parse} if that had no usable revision. */
     public String text() {
         return name + "@" + revision;
     }
 
-    /** Decimal digits as far as they fit into a long, and nothing else; otherwise -1. */
+    /** Parses decimal digits. Returns -1 if there are other characters or the number does not fit in a long. */
     private static long number(String text, int begin) {
         for (int i = begin; i < text.length(); i++) {
             if (text.charAt(i) < '0' || text.charAt(i) > '9') {

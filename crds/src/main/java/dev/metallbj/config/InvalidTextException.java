@@ -2,7 +2,10 @@ package dev.metallbj.config;
 
 import java.io.Serial;
 
-/** Text in a custom resource that does not mean anything; the message says what is wrong and what would be right, without the text. */
+/**
+ * Reports an invalid string in a custom resource. The message gives the error and the suggested fix, but does not
+ * repeat the string.
+ */
 public final class InvalidTextException extends Exception {
     @Serial
     private static final long serialVersionUID = 1;
@@ -10,17 +13,16 @@ public final class InvalidTextException extends Exception {
     private final ConfigProblem.Rule rule;
 
     public InvalidTextException(ConfigProblem.Rule rule, String message) {
-        // Nobody looks at the stack of a user's typing error, and there may be thousands of them.
+        // A stack trace is useless for a user's typo, and there may be thousands of these exceptions.
         super(message, null, false, false);
         this.rule = rule;
     }
 
-    /** The rule that is broken. */
     public ConfigProblem.Rule rule() {
         return rule;
     }
 
-    /** The message; never null here. */
+    /** Returns the message, which is never null. */
     public String explanation() {
         return String.valueOf(getMessage());
     }

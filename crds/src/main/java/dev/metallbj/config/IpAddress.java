@@ -3,10 +3,10 @@ package dev.metallbj.config;
 import java.util.Optional;
 
 /**
- * One IPv4 or IPv6 address, as 128 bits in two longs, most significant first.
+ * An IPv4 or IPv6 address, stored as 128 bits in two longs.
  *
- * <p>An IPv4 address is held in its IPv4-mapped form ({@code ::ffff:a.b.c.d}, RFC 4291 section 2.5.5.2), so that the mapped form and the
- * plain one are the same value, as behaviour 1.1 asks. The order is that of the unsigned 128-bit number.
+ * <p>An IPv4 address is stored in its IPv4-mapped form ({@code ::ffff:a.b.c.d}, RFC 4291 section 2.5.5.2), so that the
+ * mapped and plain forms are equal (behaviour 1.1). Addresses sort as unsigned 128-bit numbers.
  *
  * @param high the upper 64 bits
  * @param low the lower 64 bits
@@ -15,7 +15,7 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
     private static final long MAPPED = 0x0000_ffffL << 32;
     private static final long V4_MASK = 0xffff_ffffL;
 
-    /** The IPv4 address whose four bytes, in network order, are {@code bits}. */
+    /** Returns the IPv4 address whose four bytes, in network order, are {@code bits}. */
     public static IpAddress ofV4(int bits) {
         return new IpAddress(0, MAPPED | (bits & V4_MASK));
     }
@@ -34,15 +34,15 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
         };
     }
 
-    /** The address that {@code text} denotes, or empty: no zone, no blanks, no leading zeros in the IPv4 form. */
+    /** Parses an address. Returns empty if it is invalid or has a zone, whitespace or leading zeros in IPv4. */
     public static Optional<IpAddress> tryParse(String text) {
         return IpAddressText.parse(text);
     }
 
     /**
-     * The address that {@code text} denotes.
+     * Parses an address.
      *
-     * @throws IllegalArgumentException if it is not one; the message contains the text
+     * @throws IllegalArgumentException if it is invalid; the message contains the input
      */
     public static IpAddress parse(String text) {
         return tryParse(text).orElseThrow(() -> new IllegalArgumentException("\"" + text + "\" is not an IP address"));
@@ -56,12 +56,12 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
         return isV4() ? IpFamily.IPV4 : IpFamily.IPV6;
     }
 
-    /** The four bytes of an IPv4 address in network order; meaningless for IPv6. */
+    /** Returns the four bytes of an IPv4 address in network order. The result is meaningless for IPv6. */
     public int v4Bits() {
         return (int) low;
     }
 
-    /** A new array of 4 or 16 bytes in network order. */
+    /** Returns a new array of 4 or 16 bytes in network order. */
     public byte[] toBytes() {
         byte[] bytes = new byte[family().byteLength()];
         writeTo(bytes, 0);
@@ -78,17 +78,20 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
         }
     }
 
-    /** The address after this one; the last of all wraps to the first, so callers compare with the end of their range first. */
+    /** Returns the next address. It wraps around, so callers must check for the end of their range first. */
     public IpAddress next() {
         return new IpAddress(low == -1 ? high + 1 : high, low + 1);
     }
 
-    /** The address before this one; the first of all wraps to the last. */
+    /** Returns the previous address. It wraps around. */
     public IpAddress previous() {
         return new IpAddress(low == 0 ? high - 1 : high, low - 1);
     }
 
-    /** Whether this is an IPv4 address that ends in .0 or .255, which some old devices refuse ({@code avoidBuggyIPs}). */
+    /**
+     * Returns whether this is an IPv4 address that ends in .0 or .255, which some old devices reject
+     * ({@code avoidBuggyIPs}).
+     */
     public boolean confusesBuggyDevices() {
         long lastByte = low & 0xff;
         return (lastByte == 0 || lastByte == 0xff) && isV4();
@@ -100,7 +103,7 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
         return order != 0 ? order : Long.compareUnsigned(low, other.low);
     }
 
-    /** The canonical text: dotted decimal, or RFC 5952. */
+    /** Returns the canonical form: dotted decimal for IPv4, and RFC 5952 for IPv6. */
     @Override
     public String toString() {
         return IpAddressText.format(this);

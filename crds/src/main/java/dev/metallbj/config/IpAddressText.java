@@ -2,14 +2,14 @@ package dev.metallbj.config;
 
 import java.util.Optional;
 
-/** The textual forms of {@link IpAddress}: RFC 4291 section 2.2 when reading, RFC 5952 when writing. */
+/** Parses (RFC 4291 section 2.2) and formats (RFC 5952) an {@link IpAddress}. */
 final class IpAddressText {
     private static final int GROUPS = 8;
 
     private IpAddressText() {}
 
     static Optional<IpAddress> parse(String text) {
-        // Longest legal text: eight groups of which two are written as dotted decimal.
+        // The longest valid input has eight groups, the last two of which are written in dotted decimal.
         if (text.isEmpty() || text.length() > 45) {
             return Optional.empty();
         }
@@ -39,7 +39,7 @@ final class IpAddressText {
                 value = value * 10 + text.charAt(position++) - '0';
             }
             int digits = position - start;
-            // "010" is 8 for some readers and 10 for others, so nobody accepts it any more.
+            // Reject leading zeros, because some parsers read "010" as 8 and others as 10.
             if (digits == 0 || value > 255 || digits > 1 && text.charAt(start) == '0') {
                 return Optional.empty();
             }
@@ -132,7 +132,7 @@ final class IpAddressText {
         return value;
     }
 
-    // Character.digit also takes the digits of other scripts.
+    // Character.digit would also accept non-ASCII digits.
     private static int hexDigit(char c) {
         if (isDigit(c)) {
             return c - '0';
@@ -147,7 +147,7 @@ final class IpAddressText {
 
     private static String formatV6(int[] groups) {
         int runStart = -1;
-        int runLength = 1; // RFC 5952 section 4.2.2: one group of zeros is not shortened
+        int runLength = 1; // RFC 5952 section 4.2.2: a single zero group is not shortened
         for (int i = 0; i < GROUPS; i++) {
             int j = i;
             while (j < GROUPS && groups[j] == 0) {

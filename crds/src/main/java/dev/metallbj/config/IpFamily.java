@@ -1,6 +1,6 @@
 package dev.metallbj.config;
 
-/** The two address families, named as Kubernetes names them in {@code spec.ipFamilies}. */
+/** The IP families, with the names that Kubernetes uses in {@code spec.ipFamilies}. */
 public enum IpFamily {
     IPV4("IPv4", 4),
     IPV6("IPv6", 16);
@@ -13,12 +13,12 @@ public enum IpFamily {
         this.byteLength = byteLength;
     }
 
-    /** Length of an address on the wire, in bytes: 4 or 16. */
+    /** Returns the length of an address in bytes: 4 or 16. */
     public int byteLength() {
         return byteLength;
     }
 
-    /** {@code IPv4} or {@code IPv6}. */
+    /** Returns {@code IPv4} or {@code IPv6}. */
     @Override
     public String toString() {
         return text;

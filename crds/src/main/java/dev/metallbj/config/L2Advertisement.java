@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An {@code L2Advertisement}: which pools are announced, from where, for which Services (behaviour 1.2 and 5).
+ * A validated {@code L2Advertisement}: the pools, nodes, interfaces and Services that it selects (behaviour 1.2 and 5).
  *
- * @param name of the custom resource
- * @param pools names of pools; with {@code poolSelectors} a union; neither = every pool
- * @param poolSelectors select pools by their labels
- * @param nodeSelectors nodes that may announce, ORed; empty = every node
- * @param interfaces names of network interfaces; empty = every one
- * @param serviceSelectors Services it is for, ORed; empty = every one
- * @param preferredNodes add to a node's score
+ * @param name the name of the custom resource
+ * @param pools the pools selected by name; if this and {@code poolSelectors} are empty, all pools are selected
+ * @param poolSelectors selects additional pools by label
+ * @param nodeSelectors a node must match one of them; if empty, all nodes match
+ * @param interfaces the names of the network interfaces; if empty, all interfaces are used
+ * @param serviceSelectors a Service must match one of them; if empty, all Services match
+ * @param preferredNodes the preferences that add to a node's score
  */
 public record L2Advertisement(
         String name,
@@ -23,10 +23,10 @@ public record L2Advertisement(
         List<LabelSelector> serviceSelectors,
         List<PreferredNodes> preferredNodes) {
     /**
-     * Nodes to prefer.
+     * A weighted node preference.
      *
-     * @param weight 1 to 100, added to the score of a node that matches
-     * @param preference selects nodes by their labels
+     * @param weight 1 to 100, added to the score of each matching node
+     * @param preference selects nodes by label
      */
     public record PreferredNodes(int weight, LabelSelector preference) {}
 
@@ -54,7 +54,7 @@ public record L2Advertisement(
         return LabelSelector.anyOrNone(serviceSelectors, serviceLabels);
     }
 
-    /** The sum of the weights whose preference matches the node, 0 and up. */
+    /** Returns the sum of the weights of the preferences that match the node. */
     public int preference(Map<String, String> nodeLabels) {
         int score = 0;
         for (PreferredNodes preferred : preferredNodes) {

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A Kubernetes label selector: every requirement must hold; one without requirements selects everything.
+ * A Kubernetes label selector. All requirements must be met, so a selector without any matches everything.
  *
- * <p>Extension (behaviour 1.5): a value of exactly {@code *} in {@code matchLabels} means that the label exists.
+ * <p>As an extension, the value {@code *} in {@code matchLabels} means that the label exists (behaviour 1.5).
  *
- * @param requirements from {@code matchLabels} and {@code matchExpressions} together
+ * @param requirements those of both {@code matchLabels} and {@code matchExpressions}
  */
 public record LabelSelector(List<Requirement> requirements) {
     /** Selects everything. */
@@ -63,7 +63,7 @@ public record LabelSelector(List<Requirement> requirements) {
      * @param values at least one for {@code In} and {@code NotIn}, none otherwise
      */
     public record Requirement(String key, Operator operator, Set<String> values) {
-        /** What users write in {@code matchLabels} for "whatever the value is"; it is no legal label value. */
+        /** The wildcard in {@code matchLabels}. It is unambiguous, because it is not a valid label value. */
         private static final String ANY_VALUE = "*";
 
         public Requirement {
@@ -71,9 +71,9 @@ public record LabelSelector(List<Requirement> requirements) {
         }
 
         /**
-         * An entry of {@code matchLabels}.
+         * Converts an entry of {@code matchLabels}.
          *
-         * @throws InvalidTextException if Kubernetes allows no label of that name or value
+         * @throws InvalidTextException if the label name or value is invalid
          */
         public static Requirement ofLabel(String key, String value) throws InvalidTextException {
             LabelSyntax.checkKey(key);
@@ -85,9 +85,10 @@ public record LabelSelector(List<Requirement> requirements) {
         }
 
         /**
-         * An entry of {@code matchExpressions}.
+         * Converts an entry of {@code matchExpressions}.
          *
-         * @throws InvalidTextException for an illegal label name or value, an unknown operator, or values that do not go with it
+         * @throws InvalidTextException if the label name, a value or the operator is invalid, or the values do not suit
+         *     the operator
          */
         public static Requirement ofExpression(String key, String operator, Collection<String> values)
                 throws InvalidTextException {
@@ -110,7 +111,7 @@ public record LabelSelector(List<Requirement> requirements) {
             return new Requirement(key, known, distinct);
         }
 
-        /** As in Kubernetes, {@code NotIn} also holds where the label is missing. */
+        /** As in Kubernetes, {@code NotIn} also matches if the label is missing. */
         boolean matches(Map<String, String> labels) {
             String value = labels.get(key);
             return switch (operator) {
@@ -121,7 +122,7 @@ public record LabelSelector(List<Requirement> requirements) {
             };
         }
 
-        /** As {@code kubectl --selector} takes it. */
+        /** Returns the requirement in the syntax of {@code kubectl --selector}. */
         @Override
         public String toString() {
             return switch (operator) {
@@ -150,7 +151,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return true;
     }
 
-    /** As {@code kubectl --selector} takes it; empty when it selects everything. */
+    /** Returns the selector in the syntax of {@code kubectl --selector}, or empty if it matches everything. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();
@@ -160,7 +161,7 @@ public record LabelSelector(List<Requirement> requirements) {
         return String.join(",", parts);
     }
 
-    /** Whether one of the selectors matches; an empty list is no restriction and matches too. */
+    /** Returns whether one of the selectors matches. An empty list imposes no restriction, so it matches too. */
     public static boolean anyOrNone(List<LabelSelector> selectors, Map<String, String> labels) {
         if (selectors.isEmpty()) {
             return true;

@@ -2,7 +2,7 @@ package dev.metallbj.config;
 
 import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
 
-/** What Kubernetes accepts as the name and the value of a label. Source: Kubernetes documentation, "Labels and Selectors", syntax. */
+/** Validates label names and values, as "Labels and Selectors" in the Kubernetes documentation specifies. */
 final class LabelSyntax {
     private static final int NAME_MAX = 63;
     private static final int PREFIX_MAX = 253;
@@ -54,7 +54,10 @@ final class LabelSyntax {
         return true;
     }
 
-    /** Whether it is a name as RFC 1123 has it, such as a node's: parts of lower case letters, digits and inner hyphens, joined by dots. */
+    /**
+     * Returns whether the string is an RFC 1123 subdomain, such as a node name: dot-separated parts of lowercase
+     * letters, digits and inner hyphens.
+     */
     static boolean isSubdomain(String text) {
         if (text.isEmpty() || text.length() > PREFIX_MAX) {
             return false;

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What somebody may have meant whose entry of {@code spec.addresses} cannot be read. */
+/** Suggests what the user may have meant by an invalid entry of {@code spec.addresses}. */
 final class MistypedEntry {
-    /** Entries that a message repeats. */
+    /** The maximum number of entries in a message. */
     private static final int SHOWN = 5;
 
     private MistypedEntry() {}
 
     /**
-     * An explanation, to be read after the entry; empty if there is nothing special about it.
+     * Returns an explanation that is worded to follow the entry, or empty if no known mistake applies.
      *
-     * @param text without blanks at its ends
+     * @param text the trimmed entry
      */
     static Optional<String> explain(String text) {
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
@@ -35,7 +35,7 @@ final class MistypedEntry {
                 : Optional.empty();
     }
 
-    /** By commas, semicolons and blanks; those around a dash or a slash separate nothing. */
+    /** Splits at commas, semicolons and whitespace, except for whitespace around a hyphen or slash. */
     private static List<String> split(String text) {
         List<String> entries = new ArrayList<>();
         StringBuilder entry = new StringBuilder();
@@ -65,7 +65,7 @@ final class MistypedEntry {
         return entries;
     }
 
-    /** The first ones that can be read, each as it is to be written. */
+    /** Returns the entries before the first invalid one, with single addresses converted to CIDR blocks. */
     private static List<String> readable(List<String> entries) {
         List<String> readable = new ArrayList<>();
         for (String entry : entries) {

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * A network in five bytes: enough to tell whether an address is in it.
+ * A five-byte summary of a network, which is enough to test whether it contains an address.
  *
- * <p>The digest of an IPv4 network is its lowest address. That of an IPv6 network is the CRC-32 (IEEE) of its lowest address: two networks look alike
- * once in four thousand million times, and never when all bits in which they differ are within 32.
+ * <p>The digest of an IPv4 network is its lowest address. The digest of an IPv6 network is the CRC-32 (IEEE) of its
+ * lowest address. Two IPv6 networks collide with a probability of 2^-32, and never if they differ only within a span of
+ * 32 bits.
  *
- * @param family of its addresses
  * @param prefixLength 0 to 32 for IPv4, 0 to 128 for IPv6
  */
 public record NetworkDigest(IpFamily family, int prefixLength, int digest) implements Comparable<NetworkDigest> {
@@ -21,14 +21,14 @@ public record NetworkDigest(IpFamily family, int prefixLength, int digest) imple
         }
     }
 
-    /** The network of that prefix length which contains the address. */
+    /** Returns the network of this prefix length that contains the address. */
     public static NetworkDigest containing(IpAddress address, int prefixLength) {
         IpAddress lowest = Cidr.containing(address, prefixLength).base();
         return new NetworkDigest(
                 address.family(), prefixLength, address.isV4() ? lowest.v4Bits() : digest(lowest.high(), lowest.low()));
     }
 
-    /** The address alone. */
+    /** Returns the network that contains only this address. */
     public static NetworkDigest of(IpAddress address) {
         return containing(address, bits(address.family()));
     }
@@ -43,7 +43,7 @@ public record NetworkDigest(IpFamily family, int prefixLength, int digest) imple
         return 8 * family.byteLength();
     }
 
-    /** By family, prefix length and digest: any fixed order. */
+    /** Compares by family, prefix length and digest. The order is arbitrary but stable. */
     @Override
     public int compareTo(NetworkDigest other) {
         int order = family.compareTo(other.family);

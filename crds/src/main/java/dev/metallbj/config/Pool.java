@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An {@code IPAddressPool}.
+ * A validated {@code IPAddressPool}.
  *
  * @param name unique among the pools
- * @param labels of the custom resource; advertisements may select by them
- * @param ranges the entries of {@code spec.addresses} in the order of the list; they do not overlap
- * @param autoAssign whether Services that do not ask for this pool may get its addresses
- * @param avoidBuggyIps whether IPv4 addresses ending in .0 and .255 are left out
- * @param serviceAllocation empty = open to every Service
+ * @param labels the labels of the custom resource, which advertisements can select
+ * @param ranges the entries of {@code spec.addresses} in their original order; they do not overlap
+ * @param autoAssign whether Services that do not request this pool may get its addresses
+ * @param avoidBuggyIps whether IPv4 addresses that end in .0 or .255 are skipped
+ * @param serviceAllocation if empty, every Service may use the pool
  */
 public record Pool(
         String name,
@@ -26,7 +26,7 @@ public record Pool(
         ranges = List.copyOf(ranges);
     }
 
-    /** Whether the pool may give out this address. */
+    /** Returns whether the pool may assign this address. */
     public boolean contains(IpAddress address) {
         if (avoidBuggyIps && address.confusesBuggyDevices()) {
             return false;
@@ -39,7 +39,7 @@ public record Pool(
         return false;
     }
 
-    /** Number of addresses of one family that the pool may give out, 0 to 2^63-1; more count as 2^63-1. */
+    /** Returns the number of assignable addresses in one family, capped at 2^63-1. */
     public long size(IpFamily family) {
         long size = 0;
         for (IpRange range : ranges) {
@@ -50,7 +50,7 @@ public record Pool(
         return size;
     }
 
-    /** Number of addresses of both families, saturating like {@link #size(IpFamily)}. */
+    /** Returns the number of assignable addresses in both families, capped at 2^63-1. */
     public long size() {
         return saturatingAdd(size(IpFamily.IPV4), size(IpFamily.IPV6));
     }

@@ -6,18 +6,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The pools that one advertisement selects, worked out once: a thousand advertisements that name one pool each cost a thousand steps and not a million.
+ * The pools that one advertisement selects. Resolving them once keeps the cost linear when a thousand advertisements
+ * name one pool each.
  *
- * @param advertisement whose pools they are
- * @param pools names of those that exist
- * @param missing names that it lists and that do not exist, or not yet
+ * @param pools the names of the selected pools that exist
+ * @param missing the names that the advertisement lists but that do not exist
  */
 public record PoolReach(L2Advertisement advertisement, Set<String> pools, Set<String> missing) {
 
     /**
-     * Finds the pools of one advertisement.
+     * Resolves the pools of one advertisement.
      *
-     * @param labels of every pool that exists, by its name; not to be changed afterwards
+     * @param labels the labels of every existing pool, by pool name; must not be modified afterwards
      */
     public static PoolReach of(L2Advertisement advertisement, Map<String, Map<String, String>> labels) {
         if (advertisement.pools().isEmpty() && advertisement.poolSelectors().isEmpty()) {
@@ -38,7 +38,7 @@ public record PoolReach(L2Advertisement advertisement, Set<String> pools, Set<St
         return new PoolReach(advertisement, pools, missing);
     }
 
-    /** Names of the pools that both select, sorted; also of one that is still to come, where one of them names it. */
+    /** Returns the sorted names of the pools that both select, including missing pools that one of them names. */
     Set<String> commonWith(PoolReach other) {
         Set<String> common = new TreeSet<>();
         boolean isSmaller = pools.size() <= other.pools.size();

@@ -3,9 +3,11 @@ package dev.metallbj.config;
 import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
 
 /**
- * A label selector in the form that {@code kubectl --selector} takes: {@code app=metallb,component in (speaker, controller),!old}. Only checked
- * here; the API server does the selecting. Source: Kubernetes documentation, "Labels and Selectors", and the parser of its API machinery, which
- * also knows {@code >} and {@code <}.
+ * Validates a label selector in the syntax of {@code kubectl --selector}, such as {@code app=metallb,component in
+ * (speaker),!old}. The API server evaluates the selector.
+ *
+ * <p>The syntax follows "Labels and Selectors" in the Kubernetes documentation, and the apimachinery parser, which also
+ * accepts {@code >} and {@code <}.
  */
 public final class SelectorText {
     private static final String END = "";
@@ -19,9 +21,9 @@ public final class SelectorText {
     }
 
     /**
-     * Returns if the API server would accept the text; empty text and blanks select everything.
+     * Checks that the API server would accept the selector. An empty or blank selector matches everything.
      *
-     * @throws InvalidTextException naming the first thing that is wrong
+     * @throws InvalidTextException for the first error
      */
     public static void check(String text) throws InvalidTextException {
         SelectorText selector = new SelectorText(text);
@@ -106,7 +108,7 @@ public final class SelectorText {
         return token;
     }
 
-    /** The next token, after blanks: an operator, a bracket, a comma or a word. */
+    /** Skips whitespace and returns the next token: an operator, a parenthesis, a comma or a word. */
     private String peek() {
         while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
             at++;

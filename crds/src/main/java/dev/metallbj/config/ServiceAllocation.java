@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which Services a pool is reserved for when it is chosen automatically ({@code spec.serviceAllocation}, behaviour 4.3).
+ * The Services that a pool is reserved for ({@code spec.serviceAllocation}, behaviour 4.3).
  *
- * @param priority lower is tried first; 0 means none and comes last
- * @param namespaces names of namespaces; together with {@code namespaceSelectors} a union
- * @param namespaceSelectors select namespaces by their labels
- * @param serviceSelectors select Services by their labels; empty = all
+ * @param priority pools with a lower value are tried first; 0 means no priority and is tried last
+ * @param namespaces the namespaces selected by name
+ * @param namespaceSelectors selects additional namespaces by label
+ * @param serviceSelectors selects Services by label; if empty, all Services match
  */
 public record ServiceAllocation(
         int priority,
@@ -23,7 +23,7 @@ public record ServiceAllocation(
         serviceSelectors = List.copyOf(serviceSelectors);
     }
 
-    /** Whether a Service with these labels, in this namespace with its labels, may get an address here without asking for it. */
+    /** Returns whether a Service with this namespace and these labels may use the pool. */
     public boolean matches(String namespace, Map<String, String> namespaceLabels, Map<String, String> serviceLabels) {
         return matchesNamespace(namespace, namespaceLabels) && LabelSelector.anyOrNone(serviceSelectors, serviceLabels);
     }

@@ -7,16 +7,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Limits of an advertisement that keep nothing back, because another advertisement announces the same pools from every node, on every interface and
- * for every Service. Advertisements add up (behaviour 5.4 and 5.6), which is easily overlooked where a default one exists.
+ * Restrictions of an advertisement that have no effect, because another advertisement announces the same pools from
+ * every node, on every interface and for every Service. Advertisements are additive (behaviour 5.4 and 5.6), which
+ * users easily overlook when a default advertisement exists.
  *
- * @param limited name of the advertisement whose limits are void
- * @param limits the fields in question, at least one of {@code nodeSelectors}, {@code interfaces} and {@code serviceSelectors}
- * @param unlimited name of the advertisement without limits
- * @param pools names of the pools that both announce, sorted, at least one
+ * @param limited the name of the restricted advertisement
+ * @param limits the ineffective fields: at least one of {@code nodeSelectors}, {@code interfaces} and
+ *     {@code serviceSelectors}
+ * @param unlimited the name of the unrestricted advertisement
+ * @param pools the sorted names of the pools that both announce; never empty
  */
 public record VoidLimits(String limited, List<String> limits, String unlimited, List<String> pools) {
-    /** Pools in one sentence. */
+    /** The maximum number of pools in a message. */
     private static final int POOLS_NAMED = 3;
 
     public VoidLimits {
@@ -25,9 +27,9 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
     }
 
     /**
-     * All pairs of a limited and an unlimited advertisement that have a pool in common.
+     * Finds all pairs of a restricted and an unrestricted advertisement that share a pool.
      *
-     * @param reaches of all advertisements
+     * @param reaches the selected pools of all advertisements
      */
     public static List<VoidLimits> find(Collection<PoolReach> reaches) {
         List<PoolReach> unlimited = reaches.stream()
@@ -43,9 +45,9 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
     }
 
     /**
-     * What becomes of one advertisement's limits beside another one. A pool that one of them names counts also when it does not exist yet.
+     * Checks one pair of advertisements. A pool that one of them names counts even if it does not exist yet.
      *
-     * @return empty when {@code limited} has no limits or {@code unlimited} has some, or when they have no pool in common
+     * @return empty if {@code limited} is unrestricted, {@code unlimited} is restricted, or they share no pool
      */
     public static Optional<VoidLimits> between(PoolReach limited, PoolReach unlimited) {
         List<String> limits = voidBesideUnlimited(limited.advertisement());
@@ -62,7 +64,7 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
                         List.copyOf(common)));
     }
 
-    /** About the limited advertisement, to be read after its name. */
+    /** Returns the warning for the restricted advertisement, worded to follow its name. */
     public String ofLimited() {
         return fields()
                 + " have no effect for "
@@ -72,7 +74,7 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
                 + " announces without restrictions";
     }
 
-    /** About the unlimited advertisement, to be read after its name. */
+    /** Returns the warning for the unrestricted advertisement, worded to follow its name. */
     public String ofUnlimited() {
         return "announces "
                 + poolTexts()
@@ -110,7 +112,8 @@ public record VoidLimits(String limited, List<String> limits, String unlimited, 
         return limits;
     }
 
-    // Preferences count only for the nodes and Services that their advertisement selects, so there these still matter.
+    // Preferences apply only to the nodes and Services that their advertisement selects, so with preferences those
+    // selectors still have an effect.
     private static List<String> voidBesideUnlimited(L2Advertisement advertisement) {
         if (advertisement.preferredNodes().isEmpty()) {
             return limits(advertisement);

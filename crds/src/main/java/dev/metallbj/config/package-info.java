@@ -1,8 +1,8 @@
 /**
- * Pools and advertisements, parsed, validated and immutable.
+ * The validated model of {@code IPAddressPool} and {@code L2Advertisement} (behaviour 1, 4 and 5).
  *
- * <p>Owns: what an {@code IPAddressPool} and an {@code L2Advertisement} mean. Pure: no I/O, no clock, no logging; every value may be
- * shared between threads. Must not know: Kubernetes types; {@code dev.metallbj.crd} translates them. Source: behaviour 1, 4 and 5.
+ * <p>The package is pure: it has no I/O, clock or logging, and its values are immutable and thread-safe. It does not
+ * depend on Kubernetes classes, which {@code dev.metallbj.crd} converts.
  */
 @NullMarked
 package dev.metallbj.config;

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Checks one {@link L2Advertisement} and turns it into its immutable form. */
+/** Validates an {@link L2Advertisement} and converts it to its immutable form. */
 final class AdvertisementReader {
     private final L2Advertisement resource;
     private final ProblemList problems;
@@ -23,7 +23,7 @@ final class AdvertisementReader {
         this.selectors = new SelectorReader(problems);
     }
 
-    /** The advertisement, of use only if no problem was added. */
+    /** Returns the advertisement, which is usable only if validation recorded no problem. */
     dev.metallbj.config.L2Advertisement read() {
         L2Advertisement.Spec spec = resource.getSpec();
         checkPoolNames(spec.ipAddressPools());

@@ -18,9 +18,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Turns all pools and advertisements of the operator's namespace into a {@link Config}.
+ * Converts the pools and advertisements in the operator's namespace into a {@link Config}.
  *
- * <p>A function: no state, any thread. The caller passes the objects of the operator's namespace only, in any order, and keeps its last good configuration when the result is {@link ParsedConfig.Invalid}.
+ * <p>Stateless and thread-safe. The caller passes only objects from that namespace, in any order, and keeps its last
+ * valid configuration if the result is {@link ParsedConfig.Invalid}.
  */
 public final class ConfigParser {
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -29,16 +30,16 @@ public final class ConfigParser {
 
     private ConfigParser() {}
 
-    /** O(n log n) in the number of address entries. */
+    /** Parses a configuration. Takes O(n log n) time in the number of address entries. */
     public static ParsedConfig parse(Collection<IPAddressPool> pools, Collection<L2Advertisement> advertisements) {
         return new ConfigParser().parseAll(byName(pools), byName(advertisements));
     }
 
     /**
-     * The pools alone as they will be once {@code applied} is among them. Every problem that it has or brings names it as the object, also an
-     * overlap with a pool whose name comes later.
+     * Parses the pools as they will be after {@code applied} is stored. Every problem that it has or causes is
+     * attributed to it, including an overlap with a pool whose name sorts later.
      *
-     * @param others all pools but the one of that name
+     * @param others all pools except the one that it replaces
      */
     public static ParsedConfig parse(Collection<IPAddressPool> others, IPAddressPool applied) {
         List<IPAddressPool> inOrder = byName(others);
@@ -46,7 +47,7 @@ public final class ConfigParser {
         return new ConfigParser().parseAll(inOrder, List.of());
     }
 
-    /** What is wrong with an advertisement; that does not depend on other objects. */
+    /** Returns the problems of an advertisement, which do not depend on other objects. */
     public static List<ConfigProblem> problems(L2Advertisement advertisement) {
         List<ConfigProblem> problems = new ArrayList<>();
         new AdvertisementReader(advertisement, new ProblemList(advertisement.describe(), problems)).read();
@@ -73,7 +74,7 @@ public final class ConfigParser {
         return new ParsedConfig.Valid(new Config(readPools, readAdvertisements), warnings);
     }
 
-    // A cache has no order; the same objects must always give the same configuration and the same messages.
+    // A cache has no order, but the same objects must always produce the same configuration and messages.
     private static <T extends MetallbResource> List<T> byName(Collection<T> resources) {
         List<T> sorted = new ArrayList<>(resources);
         sorted.sort(Comparator.comparing(
@@ -89,7 +90,7 @@ public final class ConfigParser {
             String name = resource.getMetadata().getName();
             if (name != null && !poolNames.add(name)) {
                 found.add(DUPLICATE_POOL, "metadata.name", name, "is also the name of another pool; rename one");
-                continue; // its addresses are most likely the same too, which would only be noise
+                continue; // its addresses probably overlap too, which would only add noise
             }
             pools.add(new PoolReader(resource, found).read(entries));
         }

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is legal in pools and advertisements and yet is easily taken for something else. Sentences that name object, field and value; functions,
- * any thread.
+ * Finds settings in pools and advertisements that are valid but probably unintended. Each warning names the object,
+ * field and value. Stateless and thread-safe.
  */
 public final class ConfigWarnings {
     private static final String ANY_VALUE = "*";
@@ -30,7 +30,7 @@ public final class ConfigWarnings {
         this.object = resource.describe();
     }
 
-    /** What one pool says about itself. */
+    /** Returns the warnings for a pool, which do not depend on other objects. */
     public static List<String> of(IPAddressPool pool) {
         ConfigWarnings found = new ConfigWarnings(pool);
         found.entries(pool.getSpec().addresses());
@@ -43,12 +43,12 @@ public final class ConfigWarnings {
     }
 
     /**
-     * What one advertisement says about itself and means beside others, in both directions: its own limits that have no effect, and those of
-     * others that have none because of it.
+     * Returns the warnings for an advertisement. They include its restrictions that other advertisements make
+     * ineffective, and the restrictions of other advertisements that it makes ineffective.
      *
-     * @param advertisement without problems
-     * @param pools all of the namespace; only their names and labels count
-     * @param others all but the one of that name; those with problems are passed over
+     * @param advertisement a valid advertisement
+     * @param pools all pools in the namespace; only their names and labels are used
+     * @param others all advertisements except the one that it replaces; invalid ones are skipped
      */
     public static List<String> of(
             L2Advertisement advertisement, Collection<IPAddressPool> pools, Collection<L2Advertisement> others) {
@@ -67,7 +67,7 @@ public final class ConfigWarnings {
         return found.warnings;
     }
 
-    /** Pools that are named and do not exist. As in MetalLB no error: the pool may be applied a moment later. */
+    /** Warns about named pools that do not exist. As in MetalLB, this is not an error: they may be created later. */
     static List<String> unknownPools(L2Advertisement advertisement, Set<String> existing) {
         List<String> unknown = new ArrayList<>();
         List<String> names = advertisement.getSpec().ipAddressPools();

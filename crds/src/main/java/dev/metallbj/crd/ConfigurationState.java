@@ -19,7 +19,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether one component, {@code controller} or {@code speaker-<node>}, could read the configuration (behaviour 1.4). */
+/**
+ * The custom resource in which one component, {@code controller} or {@code speaker-<node>}, reports whether the
+ * configuration is valid (behaviour 1.4).
+ */
 @JsonClassDescription("Reports whether the controller or a speaker can use the current configuration. Each component"
         + " writes its own ConfigurationState.")
 @Group(MetallbResource.GROUP)
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigurationState extends MetallbResource {
     private @Nullable Status status;
 
-    /** Null between the creation of the object and the first write of its status. */
+    /** Returns the status, or null if it has not been written yet. */
     @JsonPropertyDescription("The configuration status that the component reports.")
     public @Nullable Status getStatus() {
         return status;
@@ -56,9 +59,9 @@ public final class ConfigurationState extends MetallbResource {
     }
 
     /**
-     * What the component says.
+     * The component's report.
      *
-     * @param errorSummary empty when the result is not {@link Result#INVALID}
+     * @param errorSummary empty unless the result is {@link Result#INVALID}
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -79,7 +82,7 @@ public final class ConfigurationState extends MetallbResource {
         }
     }
 
-    /** Whether what a condition's type says holds. */
+    /** The status of a condition. */
     public enum ConditionStatus {
         @JsonProperty("True")
         TRUE,
@@ -90,10 +93,10 @@ public final class ConfigurationState extends MetallbResource {
     }
 
     /**
-     * A condition as all Kubernetes objects have it, with the bounds of {@code metav1.Condition}.
+     * A standard Kubernetes condition, with the limits of {@code metav1.Condition}.
      *
-     * @param observedGeneration null where the condition is about no single object
-     * @param lastTransitionTime RFC 3339, UTC
+     * @param observedGeneration null if the condition is not about a single object
+     * @param lastTransitionTime in RFC 3339 format, in UTC
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)

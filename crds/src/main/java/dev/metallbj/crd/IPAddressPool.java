@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses that Services of type LoadBalancer may get, and which Services may have them (behaviour 1.1 and 4). */
+/** The IPAddressPool custom resource (behaviour 1.1 and 4). {@link dev.metallbj.config.Pool} is its validated form. */
 @JsonClassDescription("Defines IP addresses for Services of type LoadBalancer, and which Services may use them.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
@@ -72,7 +72,7 @@ public final class IPAddressPool extends MetallbResource {
         this.spec = requireNonNullElse(spec, Spec.EMPTY);
     }
 
-    /** Null until the controller has counted. */
+    /** Returns the status, or null if the controller has not written it yet. */
     @JsonPropertyDescription("Assigned and available addresses, counted by the controller.")
     public @Nullable Status getStatus() {
         return status;
@@ -83,9 +83,9 @@ public final class IPAddressPool extends MetallbResource {
     }
 
     /**
-     * What the user wants.
+     * The unvalidated spec.
      *
-     * @param addresses CIDR blocks and ranges as text; empty only where the API server was not asked
+     * @param addresses CIDR blocks and ranges; empty only if the API server did not validate the object
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -123,9 +123,9 @@ public final class IPAddressPool extends MetallbResource {
     }
 
     /**
-     * Which Services may have addresses of the pool, by themselves or by asking for them.
+     * The Services that may use the pool, whether automatically or by request.
      *
-     * @param priority lower is tried first, 0 comes last
+     * @param priority pools with a lower value are tried first; 0 is tried last
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -156,10 +156,10 @@ public final class IPAddressPool extends MetallbResource {
     }
 
     /**
-     * Numbers of addresses, each 0 to 2^63-1; more count as 2^63-1. Null where a number is missing: other controllers write fewer, and people remove
-     * some. No status that is written here lacks one.
+     * The address counts, each capped at 2^63-1. The controller always writes all of them. A count is null if another
+     * controller omitted it or a user removed it.
      *
-     * @param assigned both families together, because a printer column cannot add
+     * @param assigned the total of both families, stored because a printer column cannot add
      */
     @JsonInclude(JsonInclude.Include.ALWAYS)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -188,7 +188,7 @@ public final class IPAddressPool extends MetallbResource {
             @JsonPropertyDescription("Total number of free IPv4 and IPv6 addresses, capped at 9223372036854775807.")
             @Nullable
             Long available) {
-        /** With the totals computed. */
+        /** Creates a status and computes its totals. */
         public static Status of(long assignedIPv4, long assignedIPv6, long availableIPv4, long availableIPv6) {
             return new Status(
                     assignedIPv4,

@@ -17,7 +17,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which pools are announced by ARP and NDP, from where, and for which Services (behaviour 1.2 and 5). */
+/**
+ * The L2Advertisement custom resource (behaviour 1.2 and 5). {@link dev.metallbj.config.L2Advertisement} is its
+ * validated form.
+ */
 @JsonClassDescription("Announces the IPs of pools with ARP and NDP, and selects the nodes, interfaces and Services to"
         + " which that applies.")
 @Group(MetallbResource.GROUP)
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class L2Advertisement extends MetallbResource {
     private Spec spec = Spec.EMPTY;
 
-    /** One without a {@code spec} announces every pool from every node and interface. */
+    /** Returns the spec. An advertisement without one announces every pool from every node and interface. */
     @JsonPropertyDescription(
             "Selects what to announce and from where. If omitted, every pool is announced from any node"
                     + " on all interfaces.")
@@ -43,7 +46,7 @@ public final class L2Advertisement extends MetallbResource {
         this.spec = requireNonNullElse(spec, Spec.EMPTY);
     }
 
-    /** What the user wants; every list may be empty, which restricts nothing. */
+    /** The unvalidated spec. An empty list imposes no restriction. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Spec(
@@ -83,7 +86,7 @@ public final class L2Advertisement extends MetallbResource {
     }
 
     /**
-     * Nodes that are preferred.
+     * A weighted node preference.
      *
      * @param weight 1 to 100
      */

@@ -13,20 +13,20 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every kind of ours has: metadata, and one API version that never changes.
+ * The base class of the custom resources, each of which has metadata and a fixed API version.
  *
- * <p>Not fabric8's {@code CustomResource}: that keeps eight strings about its kind in each object. Fields that we do not know are
- * dropped on reading, so such an object must never be written back whole; only the status is patched.
+ * <p>It does not extend fabric8's {@code CustomResource}, which stores eight strings about the kind in every object.
+ * Unknown fields are dropped during deserialization, so never write a whole object back; patch only its status.
  */
 @JsonPropertyOrder({"apiVersion", "kind", "metadata", "spec", "status"})
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
-@JsonDeserialize(using = JsonDeserializer.None.class) // not the one of HasMetadata, which chooses the class by kind
+@JsonDeserialize(using = JsonDeserializer.None.class) // the inherited one chooses the class by kind
 public abstract class MetallbResource implements HasMetadata, Namespaced {
-    /** The API group of all our kinds but BGPSessionState. */
+    /** The API group of all kinds except BGPSessionState. */
     public static final String GROUP = "metallb.io";
 
-    /** The version that is stored, of all our kinds but BGPPeer. */
+    /** The storage version of all kinds except BGPPeer. */
     public static final String VERSION = "v1beta1";
 
     private ObjectMeta metadata = new ObjectMeta();
@@ -41,11 +41,11 @@ public abstract class MetallbResource implements HasMetadata, Namespaced {
         this.metadata = requireNonNullElseGet(metadata, ObjectMeta::new);
     }
 
-    /** The version belongs to the class, so what the document says is not kept. */
+    /** Ignores the value, because the class determines the version. */
     @Override
     public void setApiVersion(String version) {}
 
-    /** {@code Kind namespace/name}, as messages to the user name the object. */
+    /** Returns {@code Kind namespace/name}, which identifies the object in messages. */
     public String describe() {
         String name = metadata.getName() == null || metadata.getName().isEmpty() ? "(unnamed)" : metadata.getName();
         return getKind() + " " + (metadata.getNamespace() == null ? "" : metadata.getNamespace() + "/") + name;

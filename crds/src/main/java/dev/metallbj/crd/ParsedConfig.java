@@ -5,9 +5,9 @@ import dev.metallbj.config.ConfigProblem;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a set of custom resources means together: a configuration, or the reasons why it cannot be one. */
+/** The result of parsing the custom resources: either a configuration or its errors. */
 public sealed interface ParsedConfig {
-    /** For a report: the same, and what is to be said of other objects. */
+    /** Returns this result with the problems and warnings of other objects added, for reporting. */
     default ParsedConfig with(List<ConfigProblem> moreProblems, List<String> moreWarnings) {
         if (this instanceof Valid valid && moreProblems.isEmpty()) {
             return new Valid(
@@ -20,9 +20,10 @@ public sealed interface ParsedConfig {
     }
 
     /**
-     * A configuration that can take effect.
+     * A valid configuration.
      *
-     * @param warnings sentences about what is legal and yet hardly meant, such as an advertisement of an unknown pool; for the log, once
+     * @param warnings settings that are valid but probably unintended, such as a reference to an unknown pool; they are
+     *     logged once
      */
     record Valid(Config config, List<String> warnings) implements ParsedConfig {
         public Valid {
@@ -31,19 +32,20 @@ public sealed interface ParsedConfig {
     }
 
     /**
-     * Nothing of it takes effect, as in MetalLB: with one object left out, addresses would move for a reason that nobody sees.
+     * An invalid configuration. As in MetalLB, no part of it takes effect, because skipping one object would move IPs
+     * for no visible reason.
      *
-     * @param problems at least one; all that were found, so that one correction can be enough
+     * @param problems all problems found, so that users can fix them in one step; never empty
      */
     record Invalid(List<ConfigProblem> problems) implements ParsedConfig {
-        /** More would not be read, and a Kubernetes event holds 1,024 bytes of it anyway. */
+        /** Keeps the summary readable. A Kubernetes Event holds only 1,024 bytes of it anyway. */
         private static final int PROBLEMS_IN_SUMMARY = 10;
 
         public Invalid {
             problems = List.copyOf(problems);
         }
 
-        /** One line with the first problems and the number of the rest. */
+        /** Returns one line with the first problems and the number of remaining ones. */
         public String summary() {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < Math.min(problems.size(), PROBLEMS_IN_SUMMARY); i++) {

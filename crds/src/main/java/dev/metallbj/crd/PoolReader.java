@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks one {@link IPAddressPool} by itself and turns it into a {@link Pool}; overlaps are looked for later, over all pools. */
+/** Validates an {@link IPAddressPool} and converts it to a {@link Pool}. Overlaps are checked later, across pools. */
 final class PoolReader {
     private static final String ADDRESSES = "spec.addresses";
     private static final String ALLOCATION = "spec.serviceAllocation";
@@ -34,9 +34,9 @@ final class PoolReader {
     }
 
     /**
-     * The pool, of use only if no problem was added.
+     * Returns the pool, which is usable only if validation recorded no problem.
      *
-     * @param entries grows by the addresses that could be read
+     * @param entries receives the valid address entries
      */
     Pool read(List<AddressOverlaps.Entry> entries) {
         String name = requireNonNullElse(resource.getMetadata().getName(), "");

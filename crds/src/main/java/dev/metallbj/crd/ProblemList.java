@@ -5,10 +5,10 @@ import dev.metallbj.config.InvalidTextException;
 import java.util.List;
 
 /**
- * Collects what is wrong with one object.
+ * Collects the problems of one object.
  *
- * @param object as messages name it
- * @param all the problems of all objects; grows
+ * @param object the object, as named in messages
+ * @param all the list that receives the problems; it may be shared between objects
  */
 public record ProblemList(String object, List<ConfigProblem> all) {
     public void add(ConfigProblem.Rule rule, String field, String value, String explanation) {

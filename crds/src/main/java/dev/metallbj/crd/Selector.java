@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A label selector as the user wrote it, not checked; {@link dev.metallbj.config.LabelSelector} is the checked form.
+ * An unvalidated label selector. {@link dev.metallbj.config.LabelSelector} is its validated form.
  *
- * @param matchLabels label to value; a value of exactly {@code *} means that the label exists (behaviour 1.5)
- * @param matchExpressions further conditions; all must hold
+ * @param matchLabels the required labels; the value {@code *} means that the label exists (behaviour 1.5)
+ * @param matchExpressions additional requirements, all of which must be met
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks selectors of one object and turns them into {@link LabelSelector}s; what is wrong goes into the list, the rest is still read. */
+/**
+ * Validates the selectors of one object and converts them to {@link LabelSelector}s. After an error, it records the
+ * problem and continues.
+ */
 public final class SelectorReader {
-    // Equal for selectors that say the same in the same way; a label and an In expression of one value are not the same
-    // way.
+    // The key for detecting duplicates. A matchLabels entry and an In expression with one value count as different.
     private record Meaning(Map<String, String> labels, List<Requirement> expressions) {}
 
     private record Checked(Meaning meaning, LabelSelector selector) {}
@@ -26,7 +28,7 @@ public final class SelectorReader {
         this.problems = problems;
     }
 
-    /** A list in which no selector may stand twice. */
+    /** Reads a list of selectors and rejects duplicates. */
     public List<LabelSelector> readList(String field, List<Selector> selectors) {
         Map<Meaning, Integer> seen = new HashMap<>();
         List<LabelSelector> read = new ArrayList<>(selectors.size());
@@ -45,7 +47,7 @@ public final class SelectorReader {
         return read;
     }
 
-    /** One selector; as in MetalLB an expression may stand twice in a preference. */
+    /** Reads the selector of a preference. As in MetalLB, it may contain duplicate expressions. */
     LabelSelector read(String field, Selector selector) {
         return check(field, selector, false).selector();
     }

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Written by a speaker: the node that announces a Service, and on which interfaces (behaviour 1.3). */
+/** The custom resource in which a speaker reports the node and interfaces that announce a Service (behaviour 1.3). */
 @JsonClassDescription("Reports the node and interfaces that a Service is announced from. The speaker on that node"
         + " writes one for each Service that it announces.")
 @Group(MetallbResource.GROUP)
@@ -26,18 +26,18 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "Service Name", jsonPath = ".status.serviceName")
 @AdditionalPrinterColumn(name = "Service Namespace", jsonPath = ".status.serviceNamespace")
 public final class ServiceL2Status extends MetallbResource {
-    /** Label with the node's name. */
+    /** The label that holds the node's name. */
     public static final String NODE_LABEL = "metallb.io/node";
 
-    /** Label with the Service's name. */
+    /** The label that holds the Service's name. */
     public static final String SERVICE_NAME_LABEL = "metallb.io/service-name";
 
-    /** Label with the Service's namespace. */
+    /** The label that holds the Service's namespace. */
     public static final String SERVICE_NAMESPACE_LABEL = "metallb.io/service-namespace";
 
     private @Nullable Status status;
 
-    /** Null between the creation of the object and the first write of its status. */
+    /** Returns the status, or null if it has not been written yet. */
     @JsonPropertyDescription("Where the Service is announced.")
     public @Nullable Status getStatus() {
         return status;
@@ -47,7 +47,7 @@ public final class ServiceL2Status extends MetallbResource {
         this.status = status;
     }
 
-    /** Node and Service never change; when another node takes over, its speaker makes another object. */
+    /** The announcement. Its node and Service are immutable, so after a failover the new speaker creates an object. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(

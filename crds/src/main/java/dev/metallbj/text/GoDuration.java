@@ -3,16 +3,16 @@ package dev.metallbj.text;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/** The text form of durations that users of Go programs write: {@code 1h2m3.5s}. Source: the documentation of Go's time.ParseDuration. */
+/** Parses and formats durations in Go's syntax, such as {@code 1h2m3.5s}, as documented for time.ParseDuration. */
 public final class GoDuration {
 
     private GoDuration() {}
 
     /**
-     * The duration that the text denotes.
+     * Parses a duration.
      *
-     * @throws IllegalArgumentException when the text is no duration, or a negative one
-     * @throws ArithmeticException when it is too long, or finer than a nanosecond
+     * @throws IllegalArgumentException if it is malformed or negative
+     * @throws ArithmeticException if it is too long, or finer than a nanosecond
      */
     public static Duration parse(String text) {
         if (text.equals("0")) {
@@ -26,7 +26,7 @@ public final class GoDuration {
         while (at < text.length()) {
             int unitAt = skip(text, at, true);
             int next = skip(text, unitAt, false);
-            // BigDecimal refuses empty text and a lone point; both are errors here as well.
+            // BigDecimal rejects an empty string and a lone decimal point, which are invalid here too.
             BigDecimal number = new BigDecimal(text.substring(at, unitAt));
             sum = sum.plusNanos(
                     number.multiply(nanos(text.substring(unitAt, next))).longValueExact());
@@ -35,7 +35,7 @@ public final class GoDuration {
         return sum;
     }
 
-    /** The shortest form that {@link #parse} reads back. */
+    /** Returns the shortest form that {@link #parse} accepts. */
     public static String print(Duration duration) {
         if (duration.isZero()) {
             return "0";

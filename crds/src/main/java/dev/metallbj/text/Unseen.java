@@ -1,14 +1,14 @@
 package dev.metallbj.text;
 
 /**
- * Characters that a terminal or a page acts on and does not show: controls (Unicode's category Cc, which begins a terminal's commands) and marks that turn the
- * direction of text (Unicode Standard Annex 9). What users write into names and annotations gets into logs, Events and conditions; there these stand as
- * escapes. Pure.
+ * Escapes characters that a terminal or browser interprets instead of displaying: control characters (Unicode category
+ * Cc, which start terminal commands) and bidirectional marks (Unicode Standard Annex 9). Users' names and annotations
+ * appear in logs, Events and conditions, where these characters must be escaped. Pure.
  */
 public final class Unseen {
     private Unseen() {}
 
-    /** Whether it is one of them; a line's end and a tab are, too. */
+    /** Returns whether the character must be escaped. Line breaks and tabs must be. */
     public static boolean is(char c) {
         return c < ' '
                 || c >= 0x7f && c <= 0x9f
@@ -19,7 +19,7 @@ public final class Unseen {
                 || c >= 0x2066 && c <= 0x2069; // isolates
     }
 
-    /** The text with each of them as <code>&#92;uXXXX</code>; the same text where there is none. */
+    /** Replaces each such character with <code>&#92;uXXXX</code>. Returns the same string if there is none. */
     public static String escaped(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (is(text.charAt(i))) {

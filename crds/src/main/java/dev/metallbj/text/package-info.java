@@ -1,5 +1,6 @@
 /**
- * Texts of users: durations as they write them, and what goes into log lines, Events and conditions. Pure; any thread. Knows nothing of Kubernetes.
+ * Handles user-supplied strings: parses durations, and escapes text for logs, Events and conditions. The package is
+ * pure and thread-safe, and does not depend on Kubernetes.
  */
 @NullMarked
 package dev.metallbj.text;

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Seeded spellings of entries, as people type and paste them; {@code -Dfuzz.inputs=N} sets how many. */
+/** Parses seeded random variants of entries, as users type and paste them. {@code -Dfuzz.inputs=N} sets the count. */
 class AddressEntryFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
     private static final long SEED = Long.getLong("fuzz.seed", 4632);
@@ -92,7 +92,7 @@ class AddressEntryFuzzTest {
         return blanks.toString();
     }
 
-    /** Shows what a reader would not see. */
+    /** Escapes invisible and non-ASCII characters for failure messages. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         text.chars().forEach(c -> escaped.append(c > ' ' && c < 0x7f ? Character.toString(c) : "\\u%04x".formatted(c)));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an entry of {@code spec.addresses} may be (behaviour 1.1). */
+/** Tests the syntax of an entry of {@code spec.addresses} (behaviour 1.1). */
 class AddressEntryTest {
     @ParameterizedTest
     @CsvSource(

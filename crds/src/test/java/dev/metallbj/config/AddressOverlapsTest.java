@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The sweep finds an overlap exactly where comparing every pair does. */
+/** Tests that the sweep finds the same overlaps as a comparison of every pair. */
 class AddressOverlapsTest {
     @Test
     void namesBothEntriesAndBlamesTheLaterOne() {
@@ -45,7 +45,7 @@ class AddressOverlapsTest {
             for (int i = random.nextInt(6); i >= 0; i--) {
                 int first = random.nextInt(200);
                 IpRange v4 = range(first, first + random.nextInt(30));
-                // Also the same numbers as IPv6, which must never meet the IPv4 ones.
+                // Also use the same numbers as IPv6 addresses, which must never overlap the IPv4 ones.
                 IpRange range = random.nextInt(3) > 0
                         ? v4
                         : new IpRange(

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Text forms (RFC 4291 section 2.2, RFC 5952 section 4), bytes and order. */
+/** Tests string forms (RFC 4291 section 2.2, RFC 5952 section 4), byte forms and ordering. */
 class IpAddressTest {
     @ParameterizedTest
     @CsvSource({
@@ -27,8 +27,7 @@ class IpAddressTest {
         "1::, 1::",
         "2001:DB8::A, 2001:db8::a",
         "2001:0db8:0000:0000:0000:0000:0000:0001, 2001:db8::1",
-        // One group of zeros is written out, the longest run is shortened, of two equal runs the first (RFC 5952
-        // section 4.2).
+        // RFC 5952 section 4.2: a single zero group is kept, and the first longest run is shortened.
         "2001:db8:0:1:1:1:1:1, 2001:db8:0:1:1:1:1:1",
         "2001:db8::1:1:1:1:1, 2001:db8:0:1:1:1:1:1",
         "2001:0:0:1:0:0:0:1, 2001:0:0:1::1",
@@ -36,7 +35,7 @@ class IpAddressTest {
         "1:2:3:4:5:6:0:0, 1:2:3:4:5:6::",
         "::192.0.2.1, ::c000:201",
         "64:ff9b::192.0.2.33, 64:ff9b::c000:221",
-        // IPv4-mapped is IPv4 (behaviour 1.1).
+        // An IPv4-mapped address is IPv4 (behaviour 1.1).
         "::ffff:192.0.2.1, 192.0.2.1",
         "::FFFF:c000:201, 192.0.2.1",
     })
@@ -99,8 +98,7 @@ class IpAddressTest {
 
     @Test
     void eightGroupsMayNotHaveAGapOfNothing() {
-        // RFC 5952 section 4.2.2 forbids "::" for one group when writing; RFC 4291 allows it when reading, but not for
-        // none.
+        // RFC 4291 allows "::" to replace a single group, although RFC 5952 never writes it, but not zero groups.
         assertEquals(Optional.empty(), IpAddress.tryParse("1:2:3:4::5:6:7:8"));
     }
 
@@ -108,7 +106,7 @@ class IpAddressTest {
     void textOfEveryAddressReadsBackAsItself() throws UnknownHostException {
         Random random = new Random(5952);
         for (int i = 0; i < 20_000; i++) {
-            // Whole groups of zeros are common, so that every place of "::" occurs.
+            // Zero groups are frequent, so that "::" occurs in every position.
             IpAddress address = new IpAddress(sparse(random), sparse(random));
             assertEquals(address, IpAddress.parse(address.toString()), address::toString);
             byte[] bytes = address.toBytes();

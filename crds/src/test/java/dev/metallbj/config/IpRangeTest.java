@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sizes, blocks and borders of address ranges, and the sizes of pools made of them. */
+/** Tests the sizes, CIDR blocks and bounds of address ranges, and the sizes of pools. */
 class IpRangeTest {
     @ParameterizedTest
     @CsvSource({
@@ -27,7 +27,7 @@ class IpRangeTest {
         "2001:db8::1, 2001:db8::7fff:ffff:ffff:fffe, 9223372036854775806",
         "2001:db8::, 2001:db8::7fff:ffff:ffff:ffff, 9223372036854775807", // 2^63, saturated
         "2001:db8::, 2001:db8::ffff:ffff:ffff:ffff, 9223372036854775807", // 2^64
-        "2001:db8::ffff:ffff:ffff:fff0, 2001:db8:0:1::f, 32", // over the middle of the 128 bits
+        "2001:db8::ffff:ffff:ffff:fff0, 2001:db8:0:1::f, 32", // crosses the 64-bit boundary
         "2001:db8::1, 2001:db8:0:1::, 9223372036854775807", // 2^64
         "2001:db8::2, 2001:db8:0:1::, 9223372036854775807",
         "2001:db8::8000:0:0:1, 2001:db8:0:1::, 9223372036854775807", // 2^63
@@ -120,7 +120,7 @@ class IpRangeTest {
                 true,
                 true,
                 Optional.empty());
-        assertEquals(254, pool.size(IpFamily.IPV4)); // the lone .0 counts for nothing, and for nothing less
+        assertEquals(254, pool.size(IpFamily.IPV4)); // the lone .0 counts as 0, not as -1
         assertEquals(Long.MAX_VALUE, pool.size(IpFamily.IPV6));
         assertEquals(Long.MAX_VALUE, pool.size());
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Label selectors: what they match, and what Kubernetes lets one write. */
+/** Tests the matching and validation of label selectors. */
 class LabelSelectorTest {
     private static final Map<String, String> LABELS = Map.of("app", "web", "empty", "");
 

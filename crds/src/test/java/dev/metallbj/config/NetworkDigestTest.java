@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class NetworkDigestTest {
-    /** Speakers of different versions compare these numbers. */
+    /** Speakers of different versions compare these digests. */
     @Test
     void theNumbersNeverChange() {
         assertEquals(new NetworkDigest(IpFamily.IPV4, 24, 0xc633_6400), of("198.51.100.77", 24));

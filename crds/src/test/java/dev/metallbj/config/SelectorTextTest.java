@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Kubernetes accepts as text of a label selector, and what not. */
+/** Tests which label selector strings Kubernetes accepts. */
 final class SelectorTextTest {
     @ParameterizedTest
     @ValueSource(
@@ -89,7 +89,7 @@ final class SelectorTextTest {
                 SelectorText.check(text.toString());
                 good++;
             } catch (InvalidTextException _) {
-                // What it says is looked at above.
+                // The test above checks the messages.
             }
         }
         assertTrue(good > 1000 && good < 99_000, "of 100000: " + good);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a configuration may not say, and how it is told (behaviour 1). */
+/** Tests the validation rules and their messages (behaviour 1). */
 class ConfigParserTest {
     @ParameterizedTest
     @CsvSource(

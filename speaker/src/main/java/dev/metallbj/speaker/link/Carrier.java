@@ -1,10 +1,9 @@
 package dev.metallbj.speaker.link;
 
 /**
- * Whether something is plugged into an interface.
+ * The carrier state of an interface.
  *
- * @param interfaceName its name
- * @param up whether frames can pass; an interface that cannot tell (operational state UNKNOWN) counts as up
- * @param changes how often that has changed since the interface exists: a loss too short to be seen shows here
+ * @param up whether frames can pass; the operational state UNKNOWN counts as up
+ * @param changes the number of carrier changes since the interface was created, which reveals a loss between two polls
  */
 public record Carrier(String interfaceName, boolean up, long changes) {}

@@ -12,8 +12,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the kernel for the carrier of the interface that has a given address. It is asked because it tells by itself only after up to a second when the
- * carrier changes often, and because its count of changes misses no loss between two looks. For one thread; a look is one request and its answer.
+ * Polls the kernel for the carrier of the interface that has a given address. Each poll is one netlink request.
+ *
+ * <p>Polling is necessary because the kernel delays notifications by up to a second when the carrier flaps, and its
+ * change counter reveals any loss between two polls. Not thread-safe.
  */
 public final class CarrierWatch implements Supplier<Optional<Carrier>> {
     private static final Duration PATIENCE = Duration.ofMillis(100);
@@ -30,17 +32,20 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
     private @Nullable RouteMessage answer;
 
     /**
-     * Makes the watch.
+     * Creates the poller.
      *
-     * @param links asked for the interface with the address
-     * @param address of the interface; none may have it yet
+     * @param links used to find the interface that has the address
+     * @param address the interface's address, which may not be assigned yet
      */
     public CarrierWatch(Supplier<Links> links, IpAddress address) {
         this.links = links;
         this.address = address;
     }
 
-    /** The carrier now; down when the interface is gone; empty as long as none was seen with the address, and for loopback. */
+    /**
+     * Returns the current carrier state, which is down if the interface was removed. Returns empty for loopback, and
+     * while no interface has the address.
+     */
     @Override
     public Optional<Carrier> get() {
         if (name.isEmpty()) {
@@ -53,7 +58,7 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
         try {
             last = read(name.get());
         } catch (IOException _) {
-            close(); // a new socket next time; what was seen last still holds
+            close(); // reopen on the next poll, and keep the last known state
         }
         return last;
     }
@@ -67,7 +72,7 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
                         (state.flags() & IFF_UP) != 0 && state.hasCarrier(),
                         Integer.toUnsignedLong(state.carrierChanges())));
             default -> {
-                // Gone, or renamed: another interface may have the address from now on.
+                // The interface was removed or renamed, so another interface may now have the address.
                 name = Optional.empty();
                 yield Optional.of(new Carrier(
                         interfaceName, false, last.map(Carrier::changes).orElse(0L)));

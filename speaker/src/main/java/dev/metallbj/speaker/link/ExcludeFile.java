@@ -14,13 +14,13 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * The file {@code excludel2.yaml}: a map with one list, {@code announcedInterfacesToExclude} (behaviour 6.3).
+ * Reads {@code excludel2.yaml}, a map with the single list {@code announcedInterfacesToExclude} (behaviour 6.3).
  *
- * <p>Whatever is wrong with it is said once, by file and entry, and what can be used is used; without a usable list the default one holds, so
- * that a typing error never makes the speaker answer on a container's interface.
+ * <p>Each error is reported once, with the file and entry, and the valid entries are used. Without a usable list the
+ * default list applies, so that a typo never makes the speaker reply on a container's interface.
  */
 public final class ExcludeFile {
-    /** Where the chart mounts it. */
+    /** The path at which the chart mounts the file. */
     public static final Path DEFAULT_PATH = Path.of("/etc/metallb/excludel2.yaml");
 
     private static final String KEY = "announcedInterfacesToExclude";
@@ -30,7 +30,7 @@ public final class ExcludeFile {
     /**
      * Reads the file.
      *
-     * @param problems gets one sentence for each thing wrong; a missing file is none
+     * @param problems receives one message for each error; a missing file is not an error
      */
     public static InterfaceExcludes read(Path file, Consumer<String> problems) {
         String text;

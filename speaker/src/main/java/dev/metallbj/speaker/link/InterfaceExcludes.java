@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** The names of interfaces that are never used: regular expressions that need to be found anywhere in the name (behaviour 6.3). */
+/** The interfaces that are never used, as regular expressions that may match any part of the name (behaviour 6.3). */
 public final class InterfaceExcludes {
-    /** What is excluded where no file says otherwise. {@code br-*} is not in it: such bridges often carry the node's own address. */
+    /** The default list. It omits {@code br-*}, because such bridges often carry the node's own address. */
     public static final List<String> DEFAULT_EXPRESSIONS = List.of(
             "^docker.*",
             "^cbr.*",
@@ -32,9 +32,9 @@ public final class InterfaceExcludes {
     }
 
     /**
-     * Takes every expression that can be read.
+     * Compiles the valid expressions.
      *
-     * @param problems gets one sentence for each expression that cannot; the others are used all the same
+     * @param problems receives one message for each invalid expression, which is skipped
      */
     public static InterfaceExcludes of(List<String> expressions, Consumer<String> problems) {
         List<Pattern> patterns = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class InterfaceExcludes {
         return new InterfaceExcludes(patterns);
     }
 
-    /** Those of {@link #DEFAULT_EXPRESSIONS}. */
+    /** Returns the exclusions of {@link #DEFAULT_EXPRESSIONS}. */
     public static InterfaceExcludes defaults() {
         return of(DEFAULT_EXPRESSIONS, problem -> {
             throw new IllegalStateException(problem);

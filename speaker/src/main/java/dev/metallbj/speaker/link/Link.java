@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One network interface at one moment.
+ * A snapshot of one network interface.
  *
- * @param index the kernel's number of it, 1 and up; given again to another interface only after this one is gone
- * @param name for example {@code eth0}; can change while the index stays
- * @param mac its hardware address
+ * @param index the kernel's interface index, from 1; it is reused only after the interface is removed
+ * @param name for example {@code eth0}; it can change while the index stays the same
+ * @param mac the hardware address
  * @param flags the kernel's {@code IFF_*} bits, as in {@code linux/if.h}
- * @param carrier false when it is known that nothing is plugged in; an interface that cannot tell (operational state UNKNOWN) has one
- * @param enslaved whether it is a port of a bridge, bond, VRF or the like; the master answers then, not the port
- * @param ethernet whether its frames are Ethernet frames
- * @param linkLocal its IPv6 link-local address (RFC 4291 section 2.5.6) once it may be used as a source; empty when it has none, or it is tentative
- * @param networks that its other addresses are in; without those of a single address
+ * @param carrier false if the carrier is known to be down; the operational state UNKNOWN counts as up
+ * @param enslaved whether it is a port of a bridge, bond, VRF or similar, in which case the master replies instead
+ * @param ethernet whether it carries Ethernet frames
+ * @param linkLocal the IPv6 link-local address (RFC 4291 section 2.5.6), or empty if it is missing or tentative
+ * @param networks the networks of its other addresses, except /32 and /128
  */
 public record Link(
         int index,
@@ -39,27 +39,27 @@ public record Link(
         networks = Set.copyOf(networks);
     }
 
-    /** Whether frames can pass: switched on, and not known to be without carrier. */
+    /** Returns whether the interface is administratively up and has a carrier. */
     public boolean isUp() {
         return (flags & IFF_UP) != 0 && carrier;
     }
 
-    /** Whether addresses could be announced here if it were up. */
+    /** Returns whether IPs could be announced on the interface if it were up. */
     public boolean isForAddresses() {
         return ethernet && !enslaved && !has(IFF_NOARP) && !has(IFF_LOOPBACK);
     }
 
-    /** Whether ARP is answered here (behaviour 6.3); the exclude list is applied before a Link is made. */
+    /** Returns whether the speaker replies to ARP here (behaviour 6.3). The exclude list has already been applied. */
     public boolean carriesArp() {
         return isUp() && ethernet && !enslaved && has(IFF_BROADCAST) && !has(IFF_NOARP) && !has(IFF_LOOPBACK);
     }
 
-    /** Whether NDP is answered here: as for ARP, but for the need of a link-local address in place of broadcast. */
+    /** Returns whether the speaker replies to NDP here. Unlike ARP, this needs a link-local address, not broadcast. */
     public boolean carriesNdp() {
         return isUp() && ethernet && !enslaved && linkLocal.isPresent() && !has(IFF_NOARP) && !has(IFF_LOOPBACK);
     }
 
-    /** Whether addresses of the family can be announced here. */
+    /** Returns whether IPs of the family can be announced on the interface. */
     public boolean carries(IpFamily family) {
         return switch (family) {
             case IPV4 -> carriesArp();

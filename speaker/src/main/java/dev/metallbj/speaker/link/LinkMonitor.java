@@ -13,29 +13,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the interfaces and addresses of this node: the kernel tells each change, within a millisecond. Everything is listed anew when the kernel had
- * no room for something it wanted to tell, when {@link #lookAgain} is called, and once a minute in case anything was missed otherwise.
+ * Tracks the node's interfaces and addresses through netlink notifications, which arrive within a millisecond. It
+ * relists everything after a receive buffer overrun, when {@link #lookAgain} is called, and once a minute as a
+ * safeguard.
  *
- * <p>One thread, started by {@link #start}, is the only writer of the published snapshot; any thread may read it.
+ * <p>The thread that {@link #start} starts is the only writer of the published snapshot. Any thread may read it.
  */
 public final class LinkMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkMonitor.class);
 
     private static final long LIST_AGAIN_NANOS = Duration.ofSeconds(60).toNanos();
 
-    /** Between the beginnings of two listings: a storm of changes that overruns us again and again must not cost the CPU. */
+    /** The minimum interval between listings, which limits the CPU cost of repeated buffer overruns. */
     private static final long LISTING_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** A listing takes a few milliseconds; one that takes this long has got lost. */
+    /** A listing normally takes a few milliseconds. After this time it is considered lost. */
     private static final long LISTING_LOST_NANOS = Duration.ofSeconds(2).toNanos();
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Backoff REOPENING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
-    /** A thousand interfaces that are made at once; the kernel's own memory. */
+    /** Enough kernel memory for the notifications of a thousand interfaces that are created at once. */
     private static final int ROOM_BYTES = 1024 * 1024;
 
-    /** So many buffers are read before what they say is published: in a storm, once for many changes. */
+    /** The maximum number of reads before a snapshot is published, so that a burst of changes is batched. */
     private static final int BUFFERS_AT_ONCE = 64;
 
     private static final int STACK_BYTES = 128 * 1024;
@@ -63,10 +64,10 @@ public final class LinkMonitor implements AutoCloseable {
     private boolean complainedOfMalformed;
 
     /**
-     * Makes the monitor; {@link #start} starts it.
+     * Creates the monitor without starting it.
      *
-     * @param excludes interfaces that are left out of {@link Links#all}
-     * @param onChange called after {@link #network()} has changed, on the thread that saw it; must not block
+     * @param excludes the interfaces to omit from {@link Links#all}
+     * @param onChange called on the reading thread after {@link #network()} changes; must not block
      */
     public LinkMonitor(InterfaceExcludes excludes, Runnable onChange) {
         this.table = new LinkTable(excludes);
@@ -76,8 +77,8 @@ public final class LinkMonitor implements AutoCloseable {
     }
 
     /**
-     * Lists once, so that {@link #links()} is filled when this returns, and goes on in the background. The interfaces are those of the caller's network
-     * namespace. When the kernel cannot be asked, that is logged, and tried again in the background.
+     * Lists the interfaces of the caller's network namespace, so that {@link #links()} is populated on return, and then
+     * continues in the background. A netlink failure is logged and retried in the background.
      */
     public void start() {
         long until = System.nanoTime() + LISTING_LOST_NANOS;
@@ -87,23 +88,23 @@ public final class LinkMonitor implements AutoCloseable {
         thread.start();
     }
 
-    /** The newest interfaces; {@link Links#NONE} before {@link #start}. */
+    /** Returns the latest interfaces, or {@link Links#NONE} before {@link #start}. */
     public Links links() {
         return published.links();
     }
 
-    /** The newest interfaces and addresses. */
+    /** Returns the latest interfaces and addresses. */
     public NodeNetwork network() {
         return published;
     }
 
-    /** Asks for a listing soon: a capture failed, so an interface has probably changed. From any thread, never blocks. */
+    /** Requests a relist, because a failed capture suggests that an interface changed. Thread-safe and non-blocking. */
     public void lookAgain() {
         lookAgain = true;
         wake();
     }
 
-    /** Ends the thread; it closes the socket. */
+    /** Stops the thread, which closes the socket. */
     @Override
     public void close() {
         closed = true;
@@ -135,7 +136,7 @@ public final class LinkMonitor implements AutoCloseable {
             beginDueListing(open, System.nanoTime());
             take(open, open.receive(true));
             for (int i = 1; i < BUFFERS_AT_ONCE && take(open, open.receive(false)); i++) {
-                // Until nothing more is there.
+                // Drain the socket.
             }
             publish();
             failures = 0;
@@ -188,7 +189,7 @@ public final class LinkMonitor implements AutoCloseable {
         }
     }
 
-    // Whether there may be more.
+    // Returns whether more data may be available.
     private boolean take(NetlinkSocket open, int received) throws IOException {
         if (received == NetlinkSocket.NOTHING) {
             return false;
@@ -222,7 +223,7 @@ public final class LinkMonitor implements AutoCloseable {
             case RouteMessage.EndOfDump end -> ended(end.sequence());
             case RouteMessage.Outcome outcome -> refused(outcome);
             case RouteMessage.Neighbour _ -> {
-                // Not asked for here.
+                // This socket does not request neighbors.
             }
         }
     }
@@ -236,14 +237,14 @@ public final class LinkMonitor implements AutoCloseable {
             return;
         }
         listing = Listing.NONE;
-        // What was left out because it changed meanwhile must not look as if it were gone.
+        // An entry that the listing missed because of a concurrent change must not be treated as removed.
         if (!listAgain || !listedOnce) {
             table.endListing();
             listedOnce = true;
         }
     }
 
-    // A listing that the kernel refuses is tried again in a while; what is known stays.
+    // If the kernel rejects a listing, keep the known state and retry later.
     private void refused(RouteMessage.Outcome outcome) {
         if (outcome.errno() != 0 && outcome.sequence() == sequence && listing != Listing.NONE) {
             LOG.debug("the kernel refused to list the interfaces: errno {}", outcome.errno());

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interfaces and addresses of this node as the kernel has told them, one message after the other. Of interfaces that are excluded only the
- * addresses matter. Does no I/O; owned by one thread.
+ * Builds the node's interfaces and addresses from netlink messages. For excluded interfaces, only the addresses matter.
+ * Does no I/O and is not thread-safe.
  */
 final class LinkTable {
     private static final class Row {
@@ -35,7 +35,7 @@ final class LinkTable {
     private record Address(AddressState state, int listing) {}
 
     private final InterfaceExcludes excludes;
-    // Both by index, so that of two interfaces with one address always the same is named.
+    // Both maps are sorted by index, so that an address on two interfaces always resolves to the same one.
     private final Map<Integer, Row> links = new TreeMap<>();
     private final Map<Integer, Map<IpAddress, Address>> addresses = new TreeMap<>();
     private int listing;
@@ -45,10 +45,10 @@ final class LinkTable {
         this.excludes = excludes;
     }
 
-    /** An interface is like this now. */
+    /** Adds or updates an interface. */
     void put(LinkState state) {
         Row before = links.get(state.index());
-        // A node has hundreds of excluded interfaces; each name goes through the regular expressions once.
+        // A node has hundreds of excluded interfaces, so match each name against the expressions only once.
         boolean excluded = before != null && before.state.name().equals(state.name())
                 ? before.excluded
                 : excludes.excludes(state.name());
@@ -62,14 +62,14 @@ final class LinkTable {
         return seen && (before == null || !before.state.equals(now.state));
     }
 
-    /** An interface is no more. */
+    /** Removes an interface and its addresses. */
     void removeLink(int index) {
         Row before = links.remove(index);
         boolean hadAddresses = addresses.remove(index) != null;
         changed |= hadAddresses || before != null && !before.excluded;
     }
 
-    /** An interface has an address. */
+    /** Adds or updates an address. */
     void put(AddressState state) {
         Address before = addresses
                 .computeIfAbsent(state.index(), _ -> new HashMap<>())
@@ -77,7 +77,7 @@ final class LinkTable {
         changed |= (before == null || !before.state.equals(state)) && matters(state);
     }
 
-    /** An interface has lost an address. */
+    /** Removes an address. */
     void remove(AddressGone gone) {
         Map<IpAddress, Address> there = addresses.getOrDefault(gone.index(), Map.of());
         Address before = there.get(gone.ip());
@@ -90,18 +90,18 @@ final class LinkTable {
         }
     }
 
-    // Each of a node's hundreds of veth interfaces has a link-local address, of which nobody asks.
+    // Ignore the link-local addresses of excluded interfaces: a node has hundreds of them, and they are never used.
     private boolean matters(AddressState state) {
         Row row = links.get(state.index());
         return row == null || !row.excluded || !isLinkLocal(state.ip());
     }
 
-    /** From now on everything is told again. */
+    /** Starts a full listing. */
     void beginListing() {
         listing++;
     }
 
-    /** Everything has been told again: what was not is gone. */
+    /** Ends a full listing, and removes the entries that it did not include. */
     void endListing() {
         List<Integer> gone = new ArrayList<>();
         links.forEach((index, row) -> {
@@ -116,14 +116,13 @@ final class LinkTable {
         addresses.values().removeIf(Map::isEmpty);
     }
 
-    /** Whether something that matters changed since the last call. */
+    /** Returns whether anything relevant changed since the last call. */
     boolean takeChanged() {
         boolean was = changed;
         changed = false;
         return was;
     }
 
-    /** What is known now. */
     NodeNetwork snapshot() {
         List<Link> all = new ArrayList<>();
         for (Row row : links.values()) {
@@ -153,7 +152,7 @@ final class LinkTable {
         }
     }
 
-    // Empty without an Ethernet-sized address.
+    // Returns empty unless the hardware address has six bytes.
     private Optional<Link> link(LinkState state) {
         return state.mac()
                 .map(mac -> new Link(

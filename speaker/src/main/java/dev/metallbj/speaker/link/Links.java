@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The interfaces of this node that the exclude list leaves, at one moment. Immutable; two are equal when nothing that matters changed.
+ * An immutable snapshot of the node's interfaces. Two snapshots are equal if nothing relevant changed.
  *
- * @param all by index, ascending; without the excluded ones
- * @param local every unicast address that the kernel of this node has, with the name of its interface, excluded ones too: for what is in here the
- *     kernel may answer by itself
+ * @param all the interfaces that are not excluded, sorted by index
+ * @param local every local unicast address, with the name of its interface, including excluded interfaces; the kernel
+ *     itself may reply for these addresses
  */
 public record Links(List<Link> all, Map<IpAddress, String> local) {
-    /** Before the first look. */
+    /** The value before the first listing. */
     public static final Links NONE = new Links(List.of(), Map.of());
 
     public Links {
@@ -26,7 +26,7 @@ public record Links(List<Link> all, Map<IpAddress, String> local) {
         local = Map.copyOf(local);
     }
 
-    /** Those on which addresses of the family can be announced, by index. */
+    /** Returns the interfaces on which IPs of the family can be announced, sorted by index. */
     public List<Link> usable(IpFamily family) {
         List<Link> usable = new ArrayList<>(all.size());
         for (Link link : all) {

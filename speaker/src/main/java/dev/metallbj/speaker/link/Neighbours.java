@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The kernel's neighbour tables: who has answered ARP or NDP for which address. For one thread. A look takes well below a millisecond: the kernel
- * gives at once what it has, by default at most 1,024 entries of each family.
+ * Reads the kernel's ARP and NDP neighbor tables. Not thread-safe. A read takes well under a millisecond, because the
+ * kernel returns only cached entries: by default at most 1,024 for each family.
  */
 public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress>>> {
     private static final int SEQUENCE = 1;
@@ -25,7 +25,7 @@ public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress
     private final Map<MacAddress, List<IpAddress>> found = new HashMap<>();
     private boolean ended;
 
-    /** Entries with a known MAC, of all interfaces; empty when the table cannot be read. */
+    /** Returns the entries that have a MAC address, for all interfaces. Returns none if the read fails. */
     @Override
     public Map<MacAddress, List<IpAddress>> get() {
         found.clear();
@@ -50,7 +50,7 @@ public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress
                 found.computeIfAbsent(one.mac(), _ -> new ArrayList<>()).add(one.ip());
             case RouteMessage.EndOfDump _, RouteMessage.Outcome _ -> ended = true;
             default -> {
-                // Nothing else was asked for.
+                // No other message type was requested.
             }
         }
     }

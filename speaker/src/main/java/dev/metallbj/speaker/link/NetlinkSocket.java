@@ -6,21 +6,22 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 
 /**
- * A socket of rtnetlink (netlink(7), rtnetlink(7)) in the network namespace of the thread that opens it.
+ * An rtnetlink socket (netlink(7), rtnetlink(7)) in the network namespace of the thread that opens it.
  *
- * <p>One thread receives; {@link #send} is for any. The thread that receives is the one that closes, so that nobody waits at a closed socket.
+ * <p>Any thread may call {@link #send}. A single thread receives and also closes the socket, so that no thread blocks
+ * on a closed socket.
  */
 final class NetlinkSocket implements AutoCloseable {
     /** {@code RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR}: links and addresses. */
     static final int LINKS_AND_ADDRESSES = 0x1 | 0x10 | 0x100;
 
-    /** No groups: only answers. */
+    /** No multicast groups, so the socket receives only responses. */
     static final int ANSWERS_ONLY = 0;
 
-    /** {@link #receive}: nothing came within the time. */
+    /** Returned by {@link #receive} if no data arrived in time. */
     static final int NOTHING = 0;
 
-    /** {@link #receive}: the kernel had no room for what it wanted to say; something is lost. */
+    /** Returned by {@link #receive} if the receive buffer overran and messages were lost. */
     static final int LOST = -1;
 
     private static final int AF_NETLINK = 16;
@@ -35,13 +36,13 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int PORT_AT = 4;
     private static final int GROUPS_AT = 8;
 
-    /** The kernel fills at most this much at a time; an event has some hundred bytes. */
+    /** The maximum size of one read. A notification has a few hundred bytes. */
     private static final int BUFFER_BYTES = 16 * 1024;
 
     private final ByteBuffer buffer = memory(BUFFER_BYTES);
     private final ByteBuffer sender = memory(ADDRESS_LENGTH);
     private final ByteBuffer senderLength = memory(Integer.BYTES);
-    // -1 = closed. Guarded by this: a number that was closed may be another file's at once.
+    // The file descriptor, or -1 if closed. Guarded by this, because a closed descriptor may be reused immediately.
     private int fd;
 
     private NetlinkSocket(int groups, Duration patience, int roomBytes) throws IOException {
@@ -59,8 +60,8 @@ final class NetlinkSocket implements AutoCloseable {
      *
      * @param groups {@link #LINKS_AND_ADDRESSES} or {@link #ANSWERS_ONLY}
      * @param patience how long {@link #receive} waits
-     * @param roomBytes how much the kernel may keep for us; it gives less when its limit is lower
-     * @throws IOException if the kernel refuses; the message has the call and the number of the error
+     * @param roomBytes the requested size of the receive buffer, which the kernel may cap
+     * @throws IOException if a system call fails; the message contains the call and the errno
      */
     static NetlinkSocket open(int groups, Duration patience, int roomBytes) throws IOException {
         return new NetlinkSocket(groups, patience, roomBytes);
@@ -86,9 +87,9 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     /**
-     * Sends a request; never waits. From any thread.
+     * Sends a request. Thread-safe and non-blocking.
      *
-     * @return false when it was not taken, or the socket is closed
+     * @return false if the kernel did not accept it or the socket is closed
      */
     synchronized boolean send(byte[] request) {
         if (fd < 0) {
@@ -98,11 +99,11 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     /**
-     * Receives what the kernel has sent into {@link #received}.
+     * Reads the kernel's messages into {@link #received}.
      *
-     * @param wait whether to wait for it when there is nothing
-     * @return how many bytes, or {@link #NOTHING}, or {@link #LOST}
-     * @throws IOException when the socket cannot be used any more
+     * @param wait whether to block if no data is available
+     * @return the number of bytes, {@link #NOTHING} or {@link #LOST}
+     * @throws IOException if the socket is no longer usable
      */
     int receive(boolean wait) throws IOException {
         while (true) {
@@ -111,7 +112,7 @@ final class NetlinkSocket implements AutoCloseable {
             int length =
                     (int) SystemCalls.recvfrom(fd, buffer, BUFFER_BYTES, wait ? 0 : MSG_DONTWAIT, sender, senderLength);
             if (length > 0 && sender.getInt(PORT_AT) != 0) {
-                continue; // from another program, not from the kernel
+                continue; // sent by another process, not by the kernel
             }
             if (length >= 0) {
                 buffer.limit(length);
@@ -131,7 +132,7 @@ final class NetlinkSocket implements AutoCloseable {
         }
     }
 
-    /** What the last {@link #receive} has brought, until the next one. */
+    /** Returns the data of the last {@link #receive}, which is valid until the next one. */
     ByteBuffer received() {
         return buffer;
     }

@@ -3,13 +3,13 @@ package dev.metallbj.speaker.link;
 import java.util.List;
 
 /**
- * What the kernel has told about this node's interfaces and addresses, at one moment. Immutable.
+ * An immutable snapshot of the node's interfaces and addresses.
  *
- * @param links the interfaces that are not excluded, and which addresses are local
- * @param addresses all local addresses with where they are, by index of the interface
+ * @param links the interfaces that are not excluded, and the local addresses
+ * @param addresses all local addresses with their interfaces, sorted by interface index
  */
 public record NodeNetwork(Links links, List<LocalAddress> addresses) {
-    /** Before the first answer. */
+    /** The value before the first listing. */
     public static final NodeNetwork NONE = new NodeNetwork(Links.NONE, List.of());
 
     public NodeNetwork {

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The functions of libc that sockets need beyond what Java offers, through JNA, which pcap4j has loaded anyway.
+ * Binds the libc socket functions that Java lacks. It uses JNA, which pcap4j already loads.
  *
- * <p>{@code size_t} and {@code ssize_t} are longs: that is so on 64-bit Linux only. Buffers must be direct. Any thread; {@link #errno} is that of the
- * calling one.
+ * <p>{@code size_t} and {@code ssize_t} are mapped to long, which is correct only on 64-bit Linux. Buffers must be
+ * direct. Thread-safe; {@link #errno} is specific to the calling thread.
  */
 public final class SystemCalls {
     static final int EINTR = 4;
@@ -18,7 +18,7 @@ public final class SystemCalls {
     static final int ENOBUFS = 105;
 
     static {
-        // What the JVM has loaded; a look-up by name would search the machine for a file.
+        // Use the symbols that the JVM has loaded. Loading libc by name would search the file system.
         Native.register(SystemCalls.class, NativeLibrary.getProcess());
     }
 
@@ -33,7 +33,7 @@ public final class SystemCalls {
     /** setsockopt(2). */
     public static native int setsockopt(int fd, int level, int option, ByteBuffer value, int length);
 
-    /** getsockopt(2) of an int. */
+    /** getsockopt(2) for an int option. */
     public static native int getsockopt(int fd, int level, int option, int[] value, int[] length);
 
     /** sendto(2). */
@@ -43,22 +43,22 @@ public final class SystemCalls {
     /** send(2). */
     static native long send(int fd, byte[] message, long length, int flags);
 
-    /** recvfrom(2); waits as the socket says. */
+    /** recvfrom(2), which blocks according to the socket's options. */
     public static native long recvfrom(
             int fd, ByteBuffer buffer, long length, int flags, ByteBuffer sender, ByteBuffer senderLength);
 
     /** close(2). */
     public static native int close(int fd);
 
-    /** Why the last call of this thread failed. */
+    /** Returns the error of the last failed call on this thread. */
     static int errno() {
         return Native.getLastError();
     }
 
     /**
-     * Returns the result of a call.
+     * Returns the result of a successful call.
      *
-     * @throws IOException with {@code what} and the number of the error if it has failed
+     * @throws IOException if the call failed; the message contains {@code what} and the errno
      */
     public static int check(String what, int result) throws IOException {
         if (result < 0) {

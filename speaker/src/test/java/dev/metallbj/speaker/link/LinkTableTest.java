@@ -57,7 +57,7 @@ class LinkTableTest {
         table.put(eth(7, "eth0"));
         table.put(new AddressState(7, IpAddress.parse("198.51.100.7"), 24, 0));
         table.put(new AddressState(7, IpAddress.parse("198.51.100.8"), 24, 0));
-        table.put(new AddressState(7, IpAddress.parse("192.0.2.10"), 32, 0)); // an address alone
+        table.put(new AddressState(7, IpAddress.parse("192.0.2.10"), 32, 0)); // a host address
         table.put(new AddressState(7, IpAddress.parse("2001:db8:51::7"), 64, 0));
         table.put(new AddressState(7, IpAddress.parse("fe80::7"), 64, 0));
         assertEquals(
@@ -153,7 +153,7 @@ class LinkTableTest {
         table.beginListing();
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
-        table.put(eth(9, "eth2")); // made meanwhile
+        table.put(eth(9, "eth2")); // created during the listing
         assertTrue(table.takeChanged());
         table.endListing();
         assertTrue(table.takeChanged());

@@ -2,11 +2,11 @@ package dev.metallbj.speaker.link.rtnetlink;
 
 import java.nio.ByteBuffer;
 
-/** The attributes ({@code struct rtattr}) of one message, one after the other. */
+/** Iterates over the attributes ({@code struct rtattr}) of one message. */
 final class Attributes {
     static final int HEADER_LENGTH = 4;
 
-    /** The upper two bits say that the attribute holds others, or is in network order. */
+    /** Masks the upper two bits, which flag nested attributes and network byte order. */
     private static final int TYPE_MASK = 0x3fff;
 
     private final ByteBuffer bytes;
@@ -18,8 +18,10 @@ final class Attributes {
     private boolean malformed;
 
     /**
-     * @param start of the first attribute
-     * @param end of the message, not above the limit of {@code bytes}
+     * Creates a reader that is positioned before the first attribute.
+     *
+     * @param start the offset of the first attribute
+     * @param end the end of the message, at most the limit of {@code bytes}
      */
     Attributes(ByteBuffer bytes, int start, int end) {
         this.bytes = bytes;
@@ -27,7 +29,7 @@ final class Attributes {
         this.nextAt = start;
     }
 
-    /** Goes to the next one; false after the last, and at one whose length does not fit. */
+    /** Advances to the next attribute. Returns false after the last one, and at one with an invalid length. */
     boolean next() {
         if (malformed || end - nextAt < HEADER_LENGTH) {
             return false;
@@ -44,7 +46,7 @@ final class Attributes {
         return true;
     }
 
-    /** Whether a length did not fit, that of a value too. */
+    /** Returns whether an attribute or a value had an invalid length. */
     boolean isMalformed() {
         return malformed;
     }
@@ -53,12 +55,12 @@ final class Attributes {
         return type;
     }
 
-    /** Of the value, in bytes. */
+    /** Returns the length of the value in bytes. */
     int length() {
         return valueLength;
     }
 
-    /** The value as one byte; 0 and malformed when it has another length. */
+    /** Returns a one-byte value. For any other length, it returns 0 and marks the message as malformed. */
     int u8() {
         if (valueLength != Byte.BYTES) {
             malformed = true;
@@ -67,7 +69,7 @@ final class Attributes {
         return bytes.get(valueAt) & 0xff;
     }
 
-    /** The value as 32 bits; 0 and malformed when it has another length. */
+    /** Returns a 32-bit value. For any other length, it returns 0 and marks the message as malformed. */
     int u32() {
         if (valueLength != Integer.BYTES) {
             malformed = true;
@@ -76,7 +78,7 @@ final class Attributes {
         return bytes.getInt(valueAt);
     }
 
-    /** A copy of the value. */
+    /** Returns a copy of the value. */
     byte[] bytes() {
         byte[] copy = new byte[valueLength];
         bytes.get(valueAt, copy);

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reads what a socket of rtnetlink has received.
+ * Decodes the data received on an rtnetlink socket.
  *
- * <p>Numbers are in the byte order of the buffer: that of the machine, but for addresses, which are in network order.
+ * <p>Numbers are in the buffer's byte order, which is the host's. Addresses are in network order.
  */
 public final class RouteMessages {
     static final int HEADER_LENGTH = 16;
@@ -52,10 +52,10 @@ public final class RouteMessages {
     private RouteMessages() {}
 
     /**
-     * Gives each message that matters to {@code sink}, in order.
+     * Passes each relevant message to {@code sink}, in order.
      *
-     * @param received from its position to its limit; both stay as they are
-     * @return how many messages were left out because their lengths do not fit
+     * @param received read from its position to its limit, neither of which is changed
+     * @return the number of messages that were skipped because of invalid lengths
      */
     public static int read(ByteBuffer received, Consumer<RouteMessage> sink) {
         int malformed = 0;
@@ -64,7 +64,7 @@ public final class RouteMessages {
         while (end - at >= HEADER_LENGTH) {
             int length = received.getInt(at);
             if (length < HEADER_LENGTH || length > end - at) {
-                return malformed + 1; // where the next one begins is not known
+                return malformed + 1; // the start of the next message is unknown
             }
             malformed += readOne(received, at, at + length, sink) ? 0 : 1;
             at += Math.min(align(length), end - at);
@@ -104,8 +104,8 @@ public final class RouteMessages {
         if (end - body < LINK_LENGTH) {
             return false;
         }
-        // A bridge tells about its ports in the same types with its own family; the "gone" of a port that is taken out
-        // of the bridge is one of them, and the interface is still there.
+        // A bridge reports its ports with the same message types but its own family. When a port leaves the bridge, it
+        // sends RTM_DELLINK although the interface still exists.
         if (bytes.get(body) != AF_UNSPEC) {
             return true;
         }
@@ -137,14 +137,14 @@ public final class RouteMessages {
                 case IFLA_CARRIER_CHANGES -> changes = attributes.u32();
                 case IFLA_MASTER -> master = attributes.u32();
                 default -> {
-                    // Statistics, addresses of other kinds and the like.
+                    // Ignore statistics, other kinds of addresses and so on.
                 }
             }
         }
         if (attributes.isMalformed()) {
             return false;
         }
-        if (!name.isEmpty()) { // wireless drivers tell of their events in messages of this type, without a name
+        if (!name.isEmpty()) { // wireless drivers send events as messages of this type without a name
             int type = bytes.getShort(body + 2) & 0xffff;
             int flags = bytes.getInt(body + 8);
             sink.accept(new RouteMessage.LinkState(index, name, type, flags, mac, operstate, carrier, changes, master));
@@ -172,11 +172,11 @@ public final class RouteMessages {
                 case IFA_LOCAL -> local = ip(attributes, family.get());
                 case IFA_FLAGS -> flags = attributes.u32();
                 default -> {
-                    // Lifetimes, labels.
+                    // Ignore lifetimes and labels.
                 }
             }
         }
-        // On a point-to-point link the first is the other end's.
+        // On a point-to-point link, IFA_ADDRESS is the peer's address.
         Optional<IpAddress> own = local.isPresent() ? local : address;
         if (attributes.isMalformed()
                 || own.isEmpty()
@@ -206,7 +206,7 @@ public final class RouteMessages {
                 case NDA_DST -> ip = ip(attributes, family.get());
                 case NDA_LLADDR -> mac = mac(attributes);
                 default -> {
-                    // Ages and counters.
+                    // Ignore ages and counters.
                 }
             }
         }

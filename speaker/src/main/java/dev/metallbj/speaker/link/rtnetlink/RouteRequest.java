@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** What is asked of the kernel, as bytes in the order of this machine. */
+/** Encodes rtnetlink requests in host byte order. */
 public final class RouteRequest {
     private static final int NLMSG_NOOP = 1;
     private static final int RTM_GETLINK = 18;
@@ -23,7 +23,7 @@ public final class RouteRequest {
 
     private RouteRequest() {}
 
-    /** All interfaces, without their statistics. */
+    /** Requests all interfaces, without statistics. */
     public static byte[] links(int sequence) {
         byte[] request = begin(
                 RTM_GETLINK,
@@ -34,7 +34,7 @@ public final class RouteRequest {
         return request;
     }
 
-    /** One interface; the answer is its state, or an outcome with {@code ENODEV} (19). */
+    /** Requests one interface. The response is its state, or the error {@code ENODEV} (19). */
     public static byte[] link(int sequence, String name) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         int attribute = Attributes.HEADER_LENGTH + text.length + 1;
@@ -52,17 +52,17 @@ public final class RouteRequest {
         return request;
     }
 
-    /** All addresses of both families. */
+    /** Requests all addresses of both families. */
     public static byte[] addresses(int sequence) {
         return begin(RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessages.ADDRESS_LENGTH);
     }
 
-    /** The neighbour tables of both families. */
+    /** Requests the neighbor tables of both families. */
     public static byte[] neighbours(int sequence) {
         return begin(RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessages.NEIGHBOUR_LENGTH);
     }
 
-    /** Nothing, to be confirmed: wakes whoever waits for messages on the same socket. */
+    /** Requests only an acknowledgement, which wakes the thread that is blocked on the same socket. */
     public static byte[] nothing(int sequence) {
         return begin(NLMSG_NOOP, NLM_F_REQUEST | NLM_F_ACK, sequence, 0);
     }

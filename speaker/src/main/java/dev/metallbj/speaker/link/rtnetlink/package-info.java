@@ -1,10 +1,11 @@
 /**
- * Messages of rtnetlink on bytes: links, addresses and neighbours of the kernel, and the requests for them.
+ * Encodes and decodes rtnetlink messages for links, addresses and neighbors.
  *
- * <p>Pure: a buffer goes in, values come out; no socket, no clock, no state. Any thread. Every length that the bytes give is checked against what
- * holds it; what does not fit is left out and counted, and never ends the reading of what comes after it. Must not know: sockets, which
- * interfaces matter. Source: Linux {@code linux/netlink.h}, {@code linux/rtnetlink.h}, {@code linux/if_link.h}, {@code linux/if_addr.h}, {@code
- * linux/neighbour.h}; RFC 3549 sections 2.2, 2.3 and 3.
+ * <p>The package is pure and thread-safe. It does not use sockets or decide which interfaces matter. Every length is
+ * checked against its container, and a malformed message is skipped and counted.
+ *
+ * <p>See Linux {@code linux/netlink.h}, {@code linux/rtnetlink.h}, {@code linux/if_link.h}, {@code linux/if_addr.h} and
+ * {@code linux/neighbour.h}, and RFC 3549 sections 2.2, 2.3 and 3.
  */
 @NullMarked
 package dev.metallbj.speaker.link.rtnetlink;

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The fields of one JSON object. Names are taken in any case, as the original does; {@code null} counts as absent. A field that cannot be
- * used is said to be wrong, and its default holds.
+ * Reads the fields of a JSON object. As in MetalLB, names are case-insensitive, and {@code null} counts as absent. An
+ * invalid field is reported and keeps its default.
  */
 final class FieldReader {
     private static final ValueType<Duration> DURATION = ValueType.duration();
@@ -21,13 +21,15 @@ final class FieldReader {
     private final Map<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Consumer<String> problems;
 
-    /** @param problems gets sentences that begin with the field */
+    /**
+     * @param problems receives messages that begin with the field's name
+     */
     FieldReader(JsonNode object, Consumer<String> problems) {
         object.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
         this.problems = problems;
     }
 
-    /** A time as text, from 1 ms to 24 h. */
+    /** Reads a duration string from 1 ms to 24 h. */
     Duration duration(String name, Duration fallback) {
         Optional<JsonNode> field = take(name);
         if (field.isEmpty()) {
@@ -44,7 +46,7 @@ final class FieldReader {
         return value.get();
     }
 
-    /** A whole number, both bounds included. */
+    /** Reads an integer within the inclusive bounds. */
     int integer(String name, int fallback, int min, int max) {
         Optional<JsonNode> field = take(name);
         if (field.isEmpty()) {
@@ -86,13 +88,13 @@ final class FieldReader {
         return value.orElse(fallback);
     }
 
-    /** Complains about all fields that nobody has asked for. */
+    /** Reports all fields that were not read as unknown. */
     void finish() {
         fields.forEach((name, value) -> problems.accept(
                 shortened(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
     }
 
-    /** As the user would write it. */
+    /** Formats a duration in the syntax of the file. */
     static String print(Duration duration) {
         return DURATION.printer().apply(duration);
     }

@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Everything that can be set about gossip.
+ * The gossip settings.
  *
- * @param profile {@code fast}, {@code lan} or {@code wan}: where the values come from that the file does not name; for the log
- * @param parameters of the state machine, and the largest UDP payload
- * @param encryption from the secret, GossipVerifyIncoming and GossipVerifyOutgoing
- * @param enableCompression EnableCompression: compress what becomes smaller by it. Reading compressed messages is always possible
- * @param handoffQueueDepth HandoffQueueDepth: how many packets may wait for the loop; more are dropped and counted
- * @param queueCheckInterval QueueCheckInterval: how often the length of the broadcast queue is looked at, to complain about it
+ * @param profile {@code fast}, {@code lan} or {@code wan}: the source of the default values, for logging
+ * @param parameters the state machine's parameters and the maximum UDP payload
+ * @param encryption derived from the secret, GossipVerifyIncoming and GossipVerifyOutgoing
+ * @param enableCompression whether to compress messages if that makes them smaller; compressed messages are always
+ *     accepted
+ * @param handoffQueueDepth the maximum number of packets queued for the event loop; more are dropped and counted
+ * @param queueCheckInterval how often to check whether the broadcast queue is long enough to log a warning
  */
 public record GossipSettings(
         String profile,
@@ -26,18 +27,18 @@ public record GossipSettings(
         boolean enableCompression,
         int handoffQueueDepth,
         Duration queueCheckInterval) {
-    /** Where MetalLB looks for its file, and so do we. */
+    /** The same path that MetalLB uses. */
     public static final Path DEFAULT_FILE = Path.of("/etc/metallb/memberlist/config.json");
 
     /**
-     * Reads the file of parameters and the secret.
+     * Reads the parameter file and the secret.
      *
-     * @param file usually {@link #DEFAULT_FILE}; need not exist
-     * @param wan {@code --ml-wan-config}: the profile is {@code wan} unless the file names one
-     * @param secretFolder {@code --ml-secret-key-path}; empty = no encryption
-     * @param problems gets one sentence for each thing wrong with the file, naming file, field, value and what would be right. The default
-     *     holds then for that field, or for all when the file is no JSON object
-     * @throws StartupException if there should be a secret and it cannot be read: to gossip in the clear would be worse
+     * @param file usually {@link #DEFAULT_FILE}; it need not exist
+     * @param wan {@code --ml-wan-config}: the profile is {@code wan} unless the file sets one
+     * @param secretFolder {@code --ml-secret-key-path}; if empty, gossip is not encrypted
+     * @param problems receives one message for each error, with the file, field, value and expected value. The field
+     *     keeps its default. If the file is not a JSON object, all fields do.
+     * @throws StartupException if the configured secret cannot be read, because unencrypted gossip would be worse
      */
     public static GossipSettings read(Path file, boolean wan, String secretFolder, Consumer<String> problems)
             throws StartupException {
@@ -46,20 +47,19 @@ public record GossipSettings(
     }
 
     /**
-     * As {@link #read(Path, boolean, String, Consumer)}, with a secret that is no file.
+     * Like {@link #read(Path, boolean, String, Consumer)}, but takes the secret as bytes.
      *
-     * @param secret its bytes; none = no encryption
+     * @param secret if empty, gossip is not encrypted
      */
     public static GossipSettings read(Path file, boolean wan, byte[] secret, Consumer<String> problems) {
         return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, GroupKey.of(secret), problems);
     }
 
-    /** Whether there is a key. */
     public boolean isEncrypted() {
         return encryption.key().isPresent();
     }
 
-    /** The file of the secret in its folder. */
+    /** Returns the path of the secret file in its directory. */
     public static Path secretFile(String secretFolder) {
         return Path.of(secretFolder, SecretFolder.FILE);
     }

@@ -6,22 +6,22 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The key of the group, made of its secret as MetalLB makes it: a mixed group needs exactly this. */
+/** Derives the gossip key from the secret exactly as MetalLB does, so that both kinds of speakers can gossip. */
 public final class GroupKey {
     private static final int LENGTH = 32;
 
     private GroupKey() {}
 
     /**
-     * The key.
+     * Derives the key.
      *
-     * @param secret the file as it is, a newline at its end included; empty means no encryption
+     * @param secret the file's exact content, including any trailing newline; if empty, gossip is not encrypted
      */
     public static Optional<GossipKey> of(byte[] secret) {
         return secret.length == 0 ? Optional.empty() : Optional.of(GossipKey.of(bytes(secret)));
     }
 
-    /** The first 32 bytes of the secret followed by SHA-256 of nothing. So the secret itself is not hashed, and a long one is cut. */
+    /** Appends the SHA-256 of empty input to the secret and keeps the first 32 bytes. The secret is not hashed. */
     static byte[] bytes(byte[] secret) {
         byte[] key = Arrays.copyOf(secret, LENGTH);
         if (secret.length < LENGTH) {

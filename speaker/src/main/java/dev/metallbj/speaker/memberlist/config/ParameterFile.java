@@ -18,20 +18,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The file {@code config.json}: one JSON object with memberlist's own names of its parameters, all of them optional, and {@code Profile}, which
- * is ours.
+ * Reads {@code config.json}, a JSON object of optional fields: memberlist's parameters under their usual names, and
+ * {@code Profile}, which is specific to metallb-java.
  */
 final class ParameterFile {
     /** More than a ConfigMap can hold. */
     private static final long MAX_BYTES = 1 << 20;
 
-    // memberlist's values in all of its profiles; in ours too.
+    // memberlist enables compression in all of its profiles, and so does metallb-java.
     private static final boolean COMPRESSION = true;
 
     private static final int MANY = 100;
     private static final int LONGEST_QUEUE = 65_536;
 
-    // An alive message with all its metadata, and the most that UDP carries.
+    // A packet must hold an alive message with full metadata, and fit in a UDP datagram.
     private static final int SMALLEST_PACKET = 700;
     private static final int LARGEST_PACKET = 65_507;
 
@@ -50,7 +50,7 @@ final class ParameterFile {
         return reader.settings(new FieldReader(object, reader.problems), profile);
     }
 
-    /** Empty when there is no file, or none that can be used. */
+    /** Returns the file's content, or an empty object if the file is missing or invalid. */
     private JsonNode object(Path file, Profile profile) {
         JsonMapper mapper = JsonMapper.builder()
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -77,7 +77,7 @@ final class ParameterFile {
         return mapper.createObjectNode();
     }
 
-    // The further lines say where in the program it happened; a document that is nested too deeply has no place at all.
+    // The other lines contain only parser internals. A document that is nested too deeply has no location.
     private static String firstLine(JsonProcessingException malformed) {
         JsonLocation place = malformed.getLocation();
         String where = place == null ? "" : "line " + place.getLineNr() + ": ";

@@ -6,20 +6,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What holds for everything that the file does not say. */
+/** The default values for the parameters that the file omits. */
 enum Profile {
     FAST,
     LAN,
     WAN;
 
-    /** The one of that name, in any case, or empty. */
+    /** Finds a profile by its case-insensitive name. */
     static Optional<Profile> named(String name) {
         return Arrays.stream(values())
                 .filter(one -> one.name().equalsIgnoreCase(name))
                 .findFirst();
     }
 
-    /** For a message: all names. */
+    /** Lists all profile names for an error message. */
     static String names() {
         return Arrays.stream(values()).map(Profile::toString).collect(Collectors.joining(", "));
     }

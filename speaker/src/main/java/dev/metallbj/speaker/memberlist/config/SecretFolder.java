@@ -9,18 +9,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The folder where the Secret of the group is mounted; its key is a file, read as it is, a newline at its end included. */
+/** Reads the gossip key from the mounted Secret. The file is used unchanged, including any trailing newline. */
 final class SecretFolder {
     static final String FILE = "secretkey";
 
     private SecretFolder() {}
 
     /**
-     * The group's key.
+     * Reads the gossip key.
      *
-     * @param folder empty = no encryption; so does an empty file
-     * @throws StartupException if the file cannot be read. MetalLB does not start either: a speaker that gossiped in the clear would be
-     *     alone beside an encrypting group, and announce everything
+     * @param folder if it or the file is empty, gossip is not encrypted
+     * @throws StartupException if the file cannot be read. MetalLB also fails to start, because a speaker without the
+     *     key would be isolated from the group and announce every IP.
      */
     static Optional<GossipKey> key(String folder) throws StartupException {
         if (folder.isEmpty()) {

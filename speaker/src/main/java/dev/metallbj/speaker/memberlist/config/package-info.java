@@ -1,8 +1,9 @@
 /**
- * The settings of gossip: memberlist's own file of parameters, and the secret.
+ * Reads the gossip settings: memberlist's parameter file and the secret.
  *
- * <p>Owns: which parameter has which name, form and range, the profiles, and where the secret is. An edge that reads two files, once, when the
- * speaker starts. Must not know: sockets, members, flags by name except to say which is wrong. Source: docs/development/gossip.md, "Settings".
+ * <p>This package defines the parameters' names, formats and ranges, the profiles, and the location of the secret. It
+ * reads two files once, when the speaker starts. It does not depend on sockets or members, and names flags only in
+ * error messages. See "Settings" in docs/development/gossip.md.
  */
 @NullMarked
 package dev.metallbj.speaker.memberlist.config;

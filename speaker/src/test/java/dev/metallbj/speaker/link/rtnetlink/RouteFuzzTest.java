@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Nothing that bytes can be makes the reader throw, read outside of them or go on for ever. */
+/** Tests that no input makes the decoder throw, read out of bounds or loop forever. */
 class RouteFuzzTest {
     private static final int ROUNDS = Integer.getInteger("fuzz.inputs", 20_000);
     private static final String NAME = attribute(3, "6574683000");
@@ -40,7 +40,7 @@ class RouteFuzzTest {
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {
             byte[] bytes = mutated(random);
-            // Everything that is read must be inside; the bytes around are there to be hit, and to be seen.
+            // The padding around the input would change the result if the decoder read out of bounds.
             byte[] surrounded = new byte[bytes.length + 32];
             Arrays.fill(surrounded, (byte) 0x41);
             System.arraycopy(bytes, 0, surrounded, 16, bytes.length);

@@ -88,7 +88,7 @@ class RouteMessagesTest {
 
     @Test
     void addressesOfBothFamilies() {
-        // On a point-to-point link IFA_ADDRESS (1) is the other end's; IFA_LOCAL (2) is ours.
+        // On a point-to-point link, IFA_ADDRESS (1) is the peer's address and IFA_LOCAL (2) is the local one.
         String v4 = "02 20 80 00 07000000" + attribute(1, "c0000202") + attribute(2, "c0000201");
         String v6 =
                 "0a 40 80 fd 07000000" + attribute(1, "fe800000000000000000000000000001") + attribute(8, "c0000000");
@@ -163,7 +163,7 @@ class RouteMessagesTest {
     @Test
     void requestsAreWhatTheKernelWants() {
         if (ByteOrder.nativeOrder() != ByteOrder.LITTLE_ENDIAN) {
-            return; // written in the order of the machine
+            return; // the expected bytes are little-endian
         }
         HexFormat hex = HexFormat.of();
         assertEquals(

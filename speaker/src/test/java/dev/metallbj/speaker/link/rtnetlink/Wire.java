@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Messages of rtnetlink written by hand, in little-endian order. */
+/** Builds little-endian rtnetlink messages for tests. */
 final class Wire {
     private Wire() {}
 
-    /** One message: its body is padded, its length is not. */
+    /** Builds a message. The body is padded, but the length field excludes the padding. */
     static byte[] message(int type, int flags, int sequence, String bodyHex) {
         byte[] body = hex(bodyHex);
         int length = 16 + body.length;
@@ -22,7 +22,7 @@ final class Wire {
         return bytes;
     }
 
-    /** One attribute, padded, as hexadecimal digits. */
+    /** Builds a padded attribute as hexadecimal digits. */
     static String attribute(int type, String valueHex) {
         byte[] value = hex(valueHex);
         byte[] attribute = new byte[4 + value.length + 3 & ~3];
@@ -34,14 +34,14 @@ final class Wire {
         return HexFormat.of().formatHex(attribute);
     }
 
-    /** What is read from these messages, one after the other in one buffer. */
+    /** Concatenates the messages and decodes them. */
     static List<RouteMessage> read(byte[]... messages) {
         List<RouteMessage> read = new ArrayList<>();
         RouteMessages.read(buffer(messages), read::add);
         return read;
     }
 
-    /** How many of them are left out. */
+    /** Returns the number of messages that the decoder skips. */
     static int malformed(byte[]... messages) {
         return RouteMessages.read(buffer(messages), _ -> {});
     }

@@ -117,7 +117,7 @@ final class GossipSettingsTest {
         assertEquals(List.of(), problems);
     }
 
-    /** One bad field: all else is used, the default holds for it, and the message has field, value and what would be right. */
+    /** The other fields are still used, and the message contains the field, the value and the expected value. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

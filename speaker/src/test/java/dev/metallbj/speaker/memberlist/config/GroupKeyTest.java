@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The key of the group, from its secret. */
+/** Tests the derivation of the gossip key from the secret. */
 final class GroupKeyTest {
-    /** SHA-256 of nothing (FIPS 180-4 test value). */
+    /** The SHA-256 of empty input (FIPS 180-4 test value). */
     private static final String NOTHING = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The key derivation against MetalLB's. */
+/** Compares the key derivation with MetalLB's. */
 final class MemberlistKeysVectorsTest {
     @Test
     void derivesMetalLbsKey() {
