@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is legal and yet said aloud: the value {@code *}, pools that are not there, limits without effect. */
+/** Tests the warnings for valid settings: the value {@code *}, missing pools and ineffective restrictions. */
 class ConfigWarningsTest {
     @Test
     void anyValueIsExplainedWhereverASelectorStands() {
@@ -71,7 +71,7 @@ class ConfigWarningsTest {
                         "L2Advertisement ns/default: announces pool a without restrictions, so nodeSelectors, interfaces of"
                                 + " L2Advertisement some have no effect there"),
                 ConfigWarnings.of(unlimited, pools, List.of(limited)));
-        // Also while the pool they both name is still to come.
+        // The warning also applies if the pool that both name does not exist yet.
         assertEquals(
                 1,
                 ConfigWarnings.of(limited, List.of(), List.of(unlimited)).stream()
@@ -101,7 +101,8 @@ class ConfigWarningsTest {
     void limitsThatStillMeanSomethingAreNotVoid() {
         List<IPAddressPool> pools = List.of(pool("a", "", "{}"), pool("b", "", "{}"));
         L2Advertisement limited = advertisement("some", "{ipAddressPools: [a], interfaces: [eth0]}");
-        // Another pool; limits on the other side too; no limit at all, also in the form of a selector of everything.
+        // No warning for a different pool, for a restricted second advertisement, or for a selector that matches
+        // everything.
         assertEquals(
                 List.of(), ConfigWarnings.of(limited, pools, List.of(advertisement("x", "{ipAddressPools: [b]}"))));
         assertEquals(
@@ -112,7 +113,7 @@ class ConfigWarningsTest {
                 List.of(),
                 ConfigWarnings.of(
                         advertisement("some", "{nodeSelectors: [{}]}"), pools, List.of(advertisement("x", "{}"))));
-        // Preferences count only on the nodes and for the Services selected; interfaces add up all the same.
+        // With preferences, the node and Service selectors still have an effect, but the interfaces do not.
         assertEquals(
                 List.of("L2Advertisement ns/some: interfaces have no effect for pools a, b, which L2Advertisement x"
                         + " announces without restrictions"),
@@ -123,7 +124,7 @@ class ConfigWarningsTest {
                                         + " [{weight: 1, preference: {matchLabels: {c: d}}}]}"),
                         pools,
                         List.of(advertisement("x", "{}"))));
-        // A stored one that cannot be read is no reason to say anything.
+        // An invalid stored advertisement causes no warning.
         assertEquals(
                 List.of(),
                 ConfigWarnings.of(
@@ -145,7 +146,7 @@ class ConfigWarningsTest {
                 valid.warnings());
     }
 
-    /** Half of them say where, half say nothing, and one is for all: 500 void limits, and no million of comparisons for each pool. */
+    /** One advertisement makes the restrictions of 500 others ineffective. Finding them must not compare all pairs. */
     @Test
     void aThousandPoolsWithAnAdvertisementEachAreReadAtOnce() {
         List<IPAddressPool> pools = new ArrayList<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Manifests as users write them become resources and a configuration, and go back to YAML without loss. */
+/** Tests that typical manifests are parsed into a configuration and serialized back to YAML without loss. */
 class ManifestRoundTripTest {
     @ParameterizedTest
     @ValueSource(

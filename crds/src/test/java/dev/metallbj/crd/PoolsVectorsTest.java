@@ -37,9 +37,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The original's verdict on address entries and configurations ({@code pools.json}), but for what behaviour 12 names.
+ * Compares the parser with MetalLB's results in {@code pools.json}, except for the differences in behaviour 12.
  *
- * <p>Where our counters differ they are not skipped: they must equal a count made here, with big integers, from the original's blocks.
+ * <p>Address counts that differ are not skipped. They must equal a BigInteger count of MetalLB's CIDR blocks.
  */
 class PoolsVectorsTest {
     private static final String MIXED = "a range from one family to the other is refused";
@@ -104,7 +104,7 @@ class PoolsVectorsTest {
         }
     }
 
-    // The class of an entry's error is only in the original's text; that of a range over two families is ours.
+    // The vectors give the error class only as MetalLB's message. MIXED_FAMILIES is specific to metallb-java.
     private static Optional<Rule> addressRule(JsonNode entry) {
         String[] ends = entry.get("address").asText().split("-", 2);
         if (ends.length == 2) {
@@ -249,7 +249,7 @@ class PoolsVectorsTest {
     private static void checkAllocation(
             String what, ServiceAllocation allocation, JsonNode expected, JsonNode configuration) {
         assertEquals(expected.get("priority").asInt(), allocation.priority(), what);
-        // The original puts the names of the namespaces that are selected beside those that are listed.
+        // MetalLB merges the namespaces that are selected by label with those that are listed.
         Set<String> namespaces = new TreeSet<>(allocation.namespaces());
         for (JsonNode namespace : configuration.get("namespaces")) {
             if (matchesAny(allocation.namespaceSelectors(), labels(namespace))) {
@@ -270,7 +270,7 @@ class PoolsVectorsTest {
         }
         List<String> selectors = texts(expected.get("serviceSelectors"));
         List<String> ours = selectorTexts(allocation.serviceSelectors());
-        // With nothing else set the original adds a selector for everything; here no selector means the same.
+        // If nothing else is set, MetalLB adds a selector that matches everything. An empty list is equivalent.
         assertEquals(selectors.equals(List.of("")) && ours.isEmpty() ? List.of() : selectors, ours, what);
     }
 
@@ -278,7 +278,7 @@ class PoolsVectorsTest {
         return selectors.stream().anyMatch(selector -> selector.matches(labels));
     }
 
-    /** In the form of the vectors: for each advertisement the nodes and weights that it comes to with these nodes. */
+    /** Converts the advertisements to the format of the vectors: the selected nodes and their weights. */
     private static List<JsonNode> resolve(List<dev.metallbj.config.L2Advertisement> advertisements, JsonNode nodes) {
         List<JsonNode> resolved = new ArrayList<>();
         Set<List<Object>> effects = new HashSet<>();
@@ -301,9 +301,8 @@ class PoolsVectorsTest {
                             "nodes", selected,
                             "preferredNodes", preferred,
                             "serviceSelectors", selectorTexts(advertisement.serviceSelectors())));
-            // The original lists those of one effect once, whatever the order of interfaces, unless they carry
-            // preferences, which
-            // add up. Without preferences it makes no difference.
+            // MetalLB lists equivalent advertisements once, regardless of interface order, unless they have
+            // preferences, which add up.
             Set<String> interfaces = new TreeSet<>(advertisement.interfaces());
             if (effects.add(List.of(interfaces, selected, preferred, one.get("serviceSelectors")))
                     || !preferred.isEmpty()) {

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Pools and advertisements read from YAML, as the Kubernetes client reads them. */
+/** Pools and advertisements, deserialized from YAML as the Kubernetes client does it. */
 record ResourceYaml(List<IPAddressPool> pools, List<L2Advertisement> advertisements) {
     static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
-    /** A file in {@code src/test/resources/manifests}. */
+    /** Reads a file in {@code src/test/resources/manifests}. */
     static ResourceYaml ofFile(String name) {
         try (InputStream file = ResourceYaml.class.getResourceAsStream("/manifests/" + name)) {
             if (file == null) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A file of test vectors, and the custom resources in its cases. Without the file the test is skipped. */
+/** Reads a file of test vectors and the custom resources in its cases. Skips the test if the file is missing. */
 public final class VectorFile {
     private VectorFile() {}
 

@@ -13,16 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds to a generated CustomResourceDefinition what annotations cannot say, and puts it into an order for readers. */
+/** Completes a generated CRD with what annotations cannot express, and sorts its keys for readability. */
 final class ManifestFinish {
-    // First what a field is, then its bounds, then what is inside it.
+    // A field's description and type come first, then its limits, then its children.
     private static final List<String> SCHEMA_ORDER = List.of("description", "type", "format", "default", "enum");
 
     private static final String ATOMIC = "atomic";
 
     private ManifestFinish() {}
 
-    /** Adds what the annotations of the kind cannot say. */
     static void complete(Class<?> kind, ObjectNode manifest) {
         ObjectNode names = (ObjectNode) manifest.at("/spec/names");
         names.put("listKind", names.get("kind").asText() + "List");
@@ -45,8 +44,8 @@ final class ManifestFinish {
     }
 
     /**
-     * These kinds may have been stored without a schema, and the API server drops on reading what the schema has no place for: also the keys of a map
-     * that stands where a text belongs. The webhook refuses unknown fields in its stead.
+     * These kinds may have been stored without a schema, and on read the API server prunes unknown fields, including
+     * the keys of a map that was written where a string belongs. The webhook rejects unknown fields instead.
      */
     private static void keepUnknownFields(JsonNode schema) {
         if (schema instanceof ObjectNode object) {
@@ -63,8 +62,9 @@ final class ManifestFinish {
     }
 
     /**
-     * With the same fields, so that nothing is lost through it. No conversion is named: without a word the API server changes nothing but the
-     * version, and whoever applies the definition over one with a webhook, MetalLB's or the chart's, leaves that alone.
+     * Returns the deprecated v1beta1 version, with the same fields so that conversion loses nothing. The CRD omits
+     * {@code conversion}: by default the API server changes only the version, and applying the CRD over one with a
+     * conversion webhook, MetalLB's or the chart's, leaves that webhook in place.
      */
     private static ObjectNode olderPeer(ObjectNode stored) {
         ObjectNode older = stored.deepCopy()
@@ -78,7 +78,7 @@ final class ManifestFinish {
         return older;
     }
 
-    /** Short things first, the schema last. */
+    /** Puts the short fields first and the schema last. */
     static void sort(ObjectNode manifest) {
         sortKeys((ObjectNode) manifest.get("spec"), List.of("group", "scope", "names", "conversion"));
         for (JsonNode version : manifest.at("/spec/versions")) {
@@ -99,7 +99,7 @@ final class ManifestFinish {
         }
     }
 
-    /** What every object has, also where the class has no field for it: then old backups hold an empty object there. */
+    /** Adds the standard fields that the class lacks. Old backups contain an empty object for them. */
     private static void addMissingFields(ObjectNode properties) {
         property(properties, "apiVersion", "string", "The API group and version of this object.");
         property(properties, "kind", "string", "The kind of this object.");
@@ -117,7 +117,7 @@ final class ManifestFinish {
         properties.putObject(name).put("description", description).put("type", type);
     }
 
-    /** In the order of the annotations, which is the order that kubectl prints. */
+    /** Sorts the columns in the order of the annotations, because kubectl prints them in list order. */
     private static void sortColumns(Class<?> kind, ArrayNode columns) {
         Map<String, ObjectNode> byName = new HashMap<>();
         for (JsonNode column : columns) {
@@ -144,7 +144,7 @@ final class ManifestFinish {
             finishSchemas(items);
         }
         if (properties.has("matchLabels")) {
-            // Server-side apply must replace a selector whole: half of one and half of another would be a third.
+            // Server-side apply must replace a selector as a whole, because a merge would select something else.
             schema.put("x-kubernetes-map-type", ATOMIC);
         }
         if (schema.has("x-kubernetes-validations")) {
@@ -175,7 +175,7 @@ final class ManifestFinish {
         }
     }
 
-    /** The generator reads a record's annotations twice, at the field and at its accessor. */
+    /** The generator reads a record's annotations twice, from the field and from its accessor. */
     private static void removeRepeated(ArrayNode rules) {
         for (int i = rules.size() - 1; i > 0; i--) {
             if (rules.get(i).equals(rules.get(i - 1))) {

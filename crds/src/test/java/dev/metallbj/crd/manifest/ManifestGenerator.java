@@ -32,9 +32,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Writes {@code crds/manifests}: one CustomResourceDefinition for each kind, made from the classes in {@code dev.metallbj.crd}.
+ * Generates the CRDs in {@code crds/manifests} from the classes in {@code dev.metallbj.crd}.
  *
- * <p>Lives among the tests because neither program needs it. {@code make crds} runs it; the output depends on the classes alone.
+ * <p>It is test code because neither component needs it. {@code make crds} runs it. The output depends only on the
+ * classes.
  */
 public final class ManifestGenerator {
     private static final List<Class<? extends MetallbResource>> KINDS = List.of(
@@ -60,7 +61,7 @@ public final class ManifestGenerator {
 
     private ManifestGenerator() {}
 
-    /** Writes to the folder named by the first argument, and the tables of the page named by the second. */
+    /** Writes the CRDs to the directory in the first argument, and updates the reference page in the second. */
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);
         Files.createDirectories(folder);
@@ -80,7 +81,7 @@ public final class ManifestGenerator {
         System.out.println("wrote " + files.size() + " manifests to " + folder + ", and the tables of " + page);
     }
 
-    /** File name to content, in the order of the names. */
+    /** Returns the content of each file, sorted by file name. */
     static Map<String, String> generate() throws JsonProcessingException {
         Map<String, String> files = new TreeMap<>();
         for (Class<? extends MetallbResource> kind : KINDS) {
@@ -112,7 +113,7 @@ public final class ManifestGenerator {
         return (CustomResourceDefinition) made.get();
     }
 
-    // The generator can only write; we want its object, so the text goes nowhere.
+    // The generator always writes its result. Only the object is needed, so discard the text.
     private static final class Discarded implements CRDGenerator.CRDOutput<OutputStream> {
         @Override
         public OutputStream outputFor(String name) {

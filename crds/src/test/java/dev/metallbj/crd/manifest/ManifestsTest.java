@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What stands in {@code crds/manifests} is what the classes say. */
+/** Tests that {@code crds/manifests} matches the classes. */
 class ManifestsTest {
     private static final Path FOLDER = Path.of("manifests");
     private static final Path PAGE = Path.of("../docs/reference/configuration.md");
@@ -60,7 +60,7 @@ class ManifestsTest {
         int fields = 0;
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             String field = path + "." + property.getKey();
-            boolean exempt = property.getKey().equals("metadata"); // the API server allows none there
+            boolean exempt = property.getKey().equals("metadata"); // the API server allows no description there
             assertTrue(exempt || property.getValue().hasNonNull("description"), field + " has no description");
             fields += 1 + assertDescribed(field, property.getValue());
         }

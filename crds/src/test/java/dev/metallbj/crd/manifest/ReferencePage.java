@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The tables of {@code docs/reference/configuration.md}: every field of every kind, from the definitions that {@link ManifestGenerator} makes. A
- * page has a place {@code <!-- fields PLURAL.metallb.io -->} to {@code <!-- end -->} for each; the selectors, which are everywhere, have one place.
+ * Generates the field tables of {@code docs/reference/configuration.md} from the CRDs of {@link ManifestGenerator}.
+ * Each kind's table goes between the markers {@code <!-- fields PLURAL.metallb.io -->} and {@code <!-- end -->}. Label
+ * selectors share one table.
  */
 final class ReferencePage {
     private static final String SELECTOR = "label selector";
@@ -21,10 +22,10 @@ final class ReferencePage {
     private ReferencePage() {}
 
     /**
-     * The page with all tables made anew.
+     * Returns the page with all tables regenerated.
      *
-     * @param manifests file name to content, see {@link ManifestGenerator#generate}
-     * @throws IllegalStateException if the page has no place for a kind
+     * @param manifests the result of {@link ManifestGenerator#generate}
+     * @throws IllegalStateException if the page has no markers for a kind
      */
     static String update(String page, Map<String, String> manifests) throws IOException {
         ObjectMapper yaml = new ObjectMapper(new YAMLFactory());
