@@ -13,7 +13,7 @@ public final class AddressEntry {
     private static final int V6_BITS = 128;
     private static final int V4_IN_V6_PREFIX = V6_BITS - V4_BITS;
 
-    static final String ADVICE = "use a block such as 192.0.2.0/28 or a range such as 192.0.2.10-192.0.2.20";
+    static final String SYNTAX_HINT = "use a block such as 192.0.2.0/28 or a range such as 192.0.2.10-192.0.2.20";
 
     private AddressEntry() {}
 
@@ -27,9 +27,9 @@ public final class AddressEntry {
         String entry = Blanks.trim(text);
         try {
             return read(entry);
-        } catch (InvalidTextException problem) {
-            Optional<String> explanation = MistypedEntry.explain(entry);
-            throw explanation.isPresent() ? new InvalidTextException(problem.rule(), explanation.get()) : problem;
+        } catch (InvalidTextException e) {
+            Optional<String> explanation = TypoExplainer.explain(entry);
+            throw explanation.isPresent() ? new InvalidTextException(e.rule(), explanation.get()) : e;
         }
     }
 
@@ -54,16 +54,16 @@ public final class AddressEntry {
                             + "; for only "
                             + host
                             + " use "
-                            + single(host)
+                            + toHostCidr(host)
                             + ", and for the whole block use "
                             + block.cidrs().getFirst());
-        } catch (InvalidTextException neither) {
+        } catch (InvalidTextException e) {
             return Optional.empty();
         }
     }
 
     /** Returns the CIDR block that contains only this address. */
-    static String single(IpAddress address) {
+    static String toHostCidr(IpAddress address) {
         return address + (address.isV4() ? "/32" : "/128");
     }
 
@@ -117,8 +117,8 @@ public final class AddressEntry {
         // An IPv4-mapped address is IPv4 (behaviour 1.1), and its prefix length counts the 96 bits before it.
         boolean v6Text = text.indexOf(':') >= 0;
         int prefixLength = parsePrefixLength(text, slash + 1, v6Text ? V6_BITS : V4_BITS);
-        int hidden = v6Text && base.get().isV4() ? V4_IN_V6_PREFIX : 0;
-        Cidr block = prefixLength < hidden ? null : Cidr.containing(base.get(), prefixLength - hidden);
+        int mappedBits = v6Text && base.get().isV4() ? V4_IN_V6_PREFIX : 0;
+        Cidr block = prefixLength < mappedBits ? null : Cidr.containing(base.get(), prefixLength - mappedBits);
         if (block == null || block.last().family() != block.base().family()) {
             throw new InvalidTextException(
                     MIXED_FAMILIES,
@@ -149,8 +149,8 @@ public final class AddressEntry {
 
     private static InvalidTextException notCidr(Optional<IpAddress> single) {
         if (single.isPresent()) {
-            return new InvalidTextException(BAD_CIDR, "has no prefix length; use " + single(single.get()));
+            return new InvalidTextException(BAD_CIDR, "has no prefix length; use " + toHostCidr(single.get()));
         }
-        return new InvalidTextException(BAD_CIDR, "is neither a CIDR block nor a range; " + ADVICE);
+        return new InvalidTextException(BAD_CIDR, "is neither a CIDR block nor a range; " + SYNTAX_HINT);
     }
 }

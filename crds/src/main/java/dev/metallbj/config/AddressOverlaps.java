@@ -15,12 +15,12 @@ public final class AddressOverlaps {
      */
     public record Entry(String object, String field, String text, IpRange range) {}
 
-    private record Placed(Entry entry, int order) {}
+    private record IndexedEntry(Entry entry, int order) {}
 
-    private static final Comparator<Placed> BY_FIRST_ADDRESS = Comparator.comparing(
-                    (Placed placed) -> placed.entry().range().family())
-            .thenComparing(placed -> placed.entry().range().first())
-            .thenComparingInt(Placed::order);
+    private static final Comparator<IndexedEntry> BY_FIRST_ADDRESS = Comparator.comparing(
+                    (IndexedEntry indexed) -> indexed.entry().range().family())
+            .thenComparing(indexed -> indexed.entry().range().first())
+            .thenComparingInt(IndexedEntry::order);
 
     private AddressOverlaps() {}
 
@@ -29,9 +29,9 @@ public final class AddressOverlaps {
      * attributed to whichever of the two comes later in {@code entries}. Takes O(n log n) time.
      */
     public static List<ConfigProblem> find(List<Entry> entries) {
-        List<Placed> sorted = new ArrayList<>(entries.size());
+        List<IndexedEntry> sorted = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
-            sorted.add(new Placed(entries.get(i), i));
+            sorted.add(new IndexedEntry(entries.get(i), i));
         }
         sorted.sort(BY_FIRST_ADDRESS);
         List<ConfigProblem> problems = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class AddressOverlaps {
                     .entry()
                     .range()
                     .overlaps(sorted.get(i).entry().range())) {
-                problems.add(problem(sorted.get(widest), sorted.get(i)));
+                problems.add(describeOverlap(sorted.get(widest), sorted.get(i)));
             }
             if (reachesFurther(sorted.get(i), sorted.get(widest))) {
                 widest = i;
@@ -50,13 +50,13 @@ public final class AddressOverlaps {
         return problems;
     }
 
-    private static boolean reachesFurther(Placed a, Placed b) {
+    private static boolean reachesFurther(IndexedEntry a, IndexedEntry b) {
         IpRange range = a.entry().range();
         IpRange other = b.entry().range();
         return range.family() != other.family() || range.last().compareTo(other.last()) > 0;
     }
 
-    private static ConfigProblem problem(Placed a, Placed b) {
+    private static ConfigProblem describeOverlap(IndexedEntry a, IndexedEntry b) {
         Entry later = (a.order() > b.order() ? a : b).entry();
         Entry earlier = (a.order() > b.order() ? b : a).entry();
         return new ConfigProblem(

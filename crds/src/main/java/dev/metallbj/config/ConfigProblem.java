@@ -45,19 +45,19 @@ public record ConfigProblem(Rule rule, String object, String field, String value
     }
 
     /** The length at which a value is truncated. The longest valid one, an IPv6 range, has 81 characters. */
-    private static final int SHOWN_VALUE = 120;
+    private static final int MAX_VALUE_LENGTH = 120;
 
     /** The length at which an explanation is truncated. Only one that quotes a long value reaches it. */
-    private static final int SHOWN_EXPLANATION = 600;
+    private static final int MAX_EXPLANATION_LENGTH = 600;
 
     /** Returns one sentence with the object, field, value and suggested fix. Long values are truncated. */
     @Override
     public String toString() {
-        String shown = value.isEmpty() ? "" : " \"" + beginning(value, SHOWN_VALUE) + "\"";
-        return object + ": " + field + shown + " " + beginning(explanation, SHOWN_EXPLANATION);
+        String shown = value.isEmpty() ? "" : " \"" + truncate(value, MAX_VALUE_LENGTH) + "\"";
+        return object + ": " + field + shown + " " + truncate(explanation, MAX_EXPLANATION_LENGTH);
     }
 
-    private static String beginning(String text, int limit) {
+    private static String truncate(String text, int limit) {
         if (text.length() <= limit) {
             return text;
         }

@@ -13,7 +13,7 @@ public record ForeignCharacter(int codePoint, String before) {
     private static final int LAST_ASCII = 0x7f;
 
     /** The maximum number of characters of {@code before} in a message. */
-    private static final int SHOWN = 40;
+    private static final int MAX_CONTEXT_LENGTH = 40;
 
     /** Finds the first non-ASCII character that is not whitespace. */
     public static Optional<ForeignCharacter> in(String text) {
@@ -29,7 +29,7 @@ public record ForeignCharacter(int codePoint, String before) {
     /** Replaces lookalike characters with their ASCII equivalents, and removes invisible characters. */
     public static String replaceAll(String text) {
         StringBuilder plain = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> plain.append(lookalike(c).orElseGet(() -> Character.toString(c))));
+        text.codePoints().forEach(c -> plain.append(findAsciiEquivalent(c).orElseGet(() -> Character.toString(c))));
         return plain.toString();
     }
 
@@ -37,23 +37,26 @@ public record ForeignCharacter(int codePoint, String before) {
     @Override
     public String toString() {
         String name = Character.getName(codePoint);
-        String belongs = lookalike(codePoint)
-                .map(right -> right.isEmpty() ? ", which is invisible" : ", instead of \"" + right + "\"")
+        String replacementHint = findAsciiEquivalent(codePoint)
+                .map(ascii -> ascii.isEmpty() ? ", which is invisible" : ", instead of \"" + ascii + "\"")
                 .orElse("");
-        return String.format("U+%04X", codePoint) + (name == null ? "" : " (" + name + ")") + place() + belongs;
+        return String.format("U+%04X", codePoint)
+                + (name == null ? "" : " (" + name + ")")
+                + describePosition()
+                + replacementHint;
     }
 
-    private String place() {
+    private String describePosition() {
         if (before.isEmpty()) {
             return " at the beginning";
         }
-        int start = Math.max(0, before.length() - SHOWN);
+        int start = Math.max(0, before.length() - MAX_CONTEXT_LENGTH);
         boolean splitsCharacter = Character.isLowSurrogate(before.charAt(start));
         return " after \"" + before.substring(splitsCharacter ? start + 1 : start) + "\"";
     }
 
     /** Returns the ASCII equivalent, which is the empty string for an invisible character. */
-    private static Optional<String> lookalike(int c) {
+    private static Optional<String> findAsciiEquivalent(int c) {
         if (c <= LAST_ASCII) {
             return Optional.empty();
         }

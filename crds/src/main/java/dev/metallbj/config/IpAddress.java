@@ -12,12 +12,12 @@ import java.util.Optional;
  * @param low the lower 64 bits
  */
 public record IpAddress(long high, long low) implements Comparable<IpAddress> {
-    private static final long MAPPED = 0x0000_ffffL << 32;
+    private static final long V4_MAPPED_PREFIX = 0x0000_ffffL << 32;
     private static final long V4_MASK = 0xffff_ffffL;
 
     /** Returns the IPv4 address whose four bytes, in network order, are {@code bits}. */
     public static IpAddress ofV4(int bits) {
-        return new IpAddress(0, MAPPED | (bits & V4_MASK));
+        return new IpAddress(0, V4_MAPPED_PREFIX | (bits & V4_MASK));
     }
 
     /**
@@ -36,7 +36,7 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
 
     /** Parses an address. Returns empty if it is invalid or has a zone, whitespace or leading zeros in IPv4. */
     public static Optional<IpAddress> tryParse(String text) {
-        return IpAddressText.parse(text);
+        return IpAddressFormat.parse(text);
     }
 
     /**
@@ -49,7 +49,7 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
     }
 
     public boolean isV4() {
-        return high == 0 && (low & ~V4_MASK) == MAPPED;
+        return high == 0 && (low & ~V4_MASK) == V4_MAPPED_PREFIX;
     }
 
     public IpFamily family() {
@@ -106,7 +106,7 @@ public record IpAddress(long high, long low) implements Comparable<IpAddress> {
     /** Returns the canonical form: dotted decimal for IPv4, and RFC 5952 for IPv6. */
     @Override
     public String toString() {
-        return IpAddressText.format(this);
+        return IpAddressFormat.format(this);
     }
 
     private static long readBits(byte[] bytes, int offset, int count) {

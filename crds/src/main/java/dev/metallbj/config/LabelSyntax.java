@@ -4,8 +4,8 @@ import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
 
 /** Validates label names and values, as "Labels and Selectors" in the Kubernetes documentation specifies. */
 final class LabelSyntax {
-    private static final int NAME_MAX = 63;
-    private static final int PREFIX_MAX = 253;
+    private static final int MAX_NAME_LENGTH = 63;
+    private static final int MAX_PREFIX_LENGTH = 253;
 
     private LabelSyntax() {}
 
@@ -16,14 +16,14 @@ final class LabelSyntax {
             throw new InvalidTextException(
                     BAD_SELECTOR,
                     "has the label prefix \"" + key.substring(0, slash)
-                            + "\"; it must be a DNS name such as example.com, of at most " + PREFIX_MAX
+                            + "\"; it must be a DNS name such as example.com, of at most " + MAX_PREFIX_LENGTH
                             + " characters");
         }
         String name = key.substring(slash + 1);
         if (name.isEmpty() || !isName(name)) {
             throw new InvalidTextException(
                     BAD_SELECTOR,
-                    "has the label name \"" + name + "\"; it must be 1 to " + NAME_MAX
+                    "has the label name \"" + name + "\"; it must be 1 to " + MAX_NAME_LENGTH
                             + " letters, digits, - _ or . that start and end with a letter or digit");
         }
     }
@@ -33,14 +33,14 @@ final class LabelSyntax {
         if (!value.isEmpty() && !isName(value)) {
             throw new InvalidTextException(
                     BAD_SELECTOR,
-                    "has the label value \"" + value + "\"; it must be at most " + NAME_MAX
+                    "has the label value \"" + value + "\"; it must be at most " + MAX_NAME_LENGTH
                             + " letters, digits, - _ or . that start and end with a letter or digit"
                             + (value.equals("*") ? ". To match any value use the operator Exists" : ""));
         }
     }
 
     private static boolean isName(String text) {
-        if (text.length() > NAME_MAX
+        if (text.length() > MAX_NAME_LENGTH
                 || !isLetterOrDigit(text.charAt(0))
                 || !isLetterOrDigit(text.charAt(text.length() - 1))) {
             return false;
@@ -59,7 +59,7 @@ final class LabelSyntax {
      * letters, digits and inner hyphens.
      */
     static boolean isSubdomain(String text) {
-        if (text.isEmpty() || text.length() > PREFIX_MAX) {
+        if (text.isEmpty() || text.length() > MAX_PREFIX_LENGTH) {
             return false;
         }
         for (int i = 0; i < text.length(); i++) {

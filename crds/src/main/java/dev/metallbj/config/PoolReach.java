@@ -39,7 +39,7 @@ public record PoolReach(L2Advertisement advertisement, Set<String> pools, Set<St
     }
 
     /** Returns the sorted names of the pools that both select, including missing pools that one of them names. */
-    Set<String> commonWith(PoolReach other) {
+    Set<String> findCommonPools(PoolReach other) {
         Set<String> common = new TreeSet<>();
         boolean isSmaller = pools.size() <= other.pools.size();
         Set<String> more = isSmaller ? other.pools : pools;

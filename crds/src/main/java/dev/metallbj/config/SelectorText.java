@@ -11,10 +11,10 @@ import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
  */
 public final class SelectorText {
     private static final String END = "";
-    private static final String SPECIAL = "=!(),<>";
+    private static final String SPECIAL_CHARACTERS = "=!(),<>";
 
     private final String text;
-    private int at;
+    private int position;
 
     private SelectorText(String text) {
         this.text = text;
@@ -30,54 +30,54 @@ public final class SelectorText {
         if (selector.peek().equals(END)) {
             return;
         }
-        selector.requirement();
+        selector.parseRequirement();
         while (selector.takeIf(",")) {
-            selector.requirement();
+            selector.parseRequirement();
         }
         if (!selector.peek().equals(END)) {
             throw selector.unexpected("a comma or the end");
         }
     }
 
-    private void requirement() throws InvalidTextException {
+    private void parseRequirement() throws InvalidTextException {
         boolean absent = takeIf("!");
-        LabelSyntax.checkKey(word("a label name"));
+        LabelSyntax.checkKey(parseWord("a label name"));
         if (!absent && !isEndOfRequirement()) {
-            operator();
+            parseOperator();
         }
     }
 
-    private void operator() throws InvalidTextException {
+    private void parseOperator() throws InvalidTextException {
         switch (take()) {
-            case "=", "==", "!=" -> LabelSyntax.checkValue(isEndOfRequirement() ? "" : word("a label value"));
-            case "in", "notin" -> values();
-            case ">", "<" -> number();
-            default -> throw wrong("has no operator after a label name; it must be =, ==, !=, in or notin");
+            case "=", "==", "!=" -> LabelSyntax.checkValue(isEndOfRequirement() ? "" : parseWord("a label value"));
+            case "in", "notin" -> parseValues();
+            case ">", "<" -> parseInteger();
+            default -> throw syntaxError("has no operator after a label name; it must be =, ==, !=, in or notin");
         }
     }
 
-    private void values() throws InvalidTextException {
+    private void parseValues() throws InvalidTextException {
         if (!takeIf("(")) {
             throw unexpected("( after in or notin");
         }
         if (takeIf(")")) {
-            throw wrong("has no values between ( and ); in and notin need at least one");
+            throw syntaxError("has no values between ( and ); in and notin need at least one");
         }
         do {
             boolean empty = peek().equals(",") || peek().equals(")");
-            LabelSyntax.checkValue(empty ? "" : word("a label value"));
+            LabelSyntax.checkValue(empty ? "" : parseWord("a label value"));
         } while (takeIf(","));
         if (!takeIf(")")) {
             throw unexpected(") after the values");
         }
     }
 
-    private void number() throws InvalidTextException {
-        String value = word("an integer");
+    private void parseInteger() throws InvalidTextException {
+        String value = parseWord("an integer");
         try {
             Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw wrong("compares with \"" + value + "\"; > and < need an integer");
+            throw syntaxError("compares with \"" + value + "\"; > and < need an integer");
         }
     }
 
@@ -86,9 +86,9 @@ public final class SelectorText {
         return next.equals(END) || next.equals(",");
     }
 
-    private String word(String wanted) throws InvalidTextException {
+    private String parseWord(String wanted) throws InvalidTextException {
         String next = peek();
-        if (next.equals(END) || SPECIAL.indexOf(next.charAt(0)) >= 0) {
+        if (next.equals(END) || SPECIAL_CHARACTERS.indexOf(next.charAt(0)) >= 0) {
             throw unexpected(wanted);
         }
         return take();
@@ -104,37 +104,37 @@ public final class SelectorText {
 
     private String take() {
         String token = peek();
-        at += token.length();
+        position += token.length();
         return token;
     }
 
     /** Skips whitespace and returns the next token: an operator, a parenthesis, a comma or a word. */
     private String peek() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
-        if (at == text.length()) {
+        if (position == text.length()) {
             return END;
         }
-        if (text.startsWith("==", at) || text.startsWith("!=", at)) {
-            return text.substring(at, at + 2);
+        if (text.startsWith("==", position) || text.startsWith("!=", position)) {
+            return text.substring(position, position + 2);
         }
-        int end = at + 1;
-        if (SPECIAL.indexOf(text.charAt(at)) < 0) {
-            while (end < text.length() && (SPECIAL + " \t\r\n").indexOf(text.charAt(end)) < 0) {
+        int end = position + 1;
+        if (SPECIAL_CHARACTERS.indexOf(text.charAt(position)) < 0) {
+            while (end < text.length() && (SPECIAL_CHARACTERS + " \t\r\n").indexOf(text.charAt(end)) < 0) {
                 end++;
             }
         }
-        return text.substring(at, end);
+        return text.substring(position, end);
     }
 
     private InvalidTextException unexpected(String wanted) {
         String next = peek();
-        return wrong((next.equals(END) ? "ends" : "has \"" + next + "\"") + " at character " + (at + 1) + "; expected "
-                + wanted);
+        return syntaxError((next.equals(END) ? "ends" : "has \"" + next + "\"") + " at character " + (position + 1)
+                + "; expected " + wanted);
     }
 
-    private static InvalidTextException wrong(String message) {
+    private static InvalidTextException syntaxError(String message) {
         return new InvalidTextException(BAD_SELECTOR, message);
     }
 }

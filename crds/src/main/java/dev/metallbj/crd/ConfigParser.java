@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNullElse;
 import dev.metallbj.config.AddressOverlaps;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.IneffectiveRestrictions;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolReach;
-import dev.metallbj.config.VoidLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,7 +32,7 @@ public final class ConfigParser {
 
     /** Parses a configuration. Takes O(n log n) time in the number of address entries. */
     public static ParsedConfig parse(Collection<IPAddressPool> pools, Collection<L2Advertisement> advertisements) {
-        return new ConfigParser().parseAll(byName(pools), byName(advertisements));
+        return new ConfigParser().parseAll(sortByName(pools), sortByName(advertisements));
     }
 
     /**
@@ -42,7 +42,7 @@ public final class ConfigParser {
      * @param others all pools except the one that it replaces
      */
     public static ParsedConfig parse(Collection<IPAddressPool> others, IPAddressPool applied) {
-        List<IPAddressPool> inOrder = byName(others);
+        List<IPAddressPool> inOrder = sortByName(others);
         inOrder.add(applied);
         return new ConfigParser().parseAll(inOrder, List.of());
     }
@@ -68,14 +68,14 @@ public final class ConfigParser {
         List<PoolReach> reaches = readAdvertisements.stream()
                 .map(advertisement -> PoolReach.of(advertisement, labels))
                 .toList();
-        for (VoidLimits limits : VoidLimits.find(reaches)) {
-            warnings.add("L2Advertisement " + limits.limited() + ": " + limits.ofLimited());
+        for (IneffectiveRestrictions restrictions : IneffectiveRestrictions.find(reaches)) {
+            warnings.add("L2Advertisement " + restrictions.restricted() + ": " + restrictions.warningForRestricted());
         }
         return new ParsedConfig.Valid(new Config(readPools, readAdvertisements), warnings);
     }
 
     // A cache has no order, but the same objects must always produce the same configuration and messages.
-    private static <T extends MetallbResource> List<T> byName(Collection<T> resources) {
+    private static <T extends MetallbResource> List<T> sortByName(Collection<T> resources) {
         List<T> sorted = new ArrayList<>(resources);
         sorted.sort(Comparator.comparing(
                 (T resource) -> requireNonNullElse(resource.getMetadata().getName(), "")));

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.Blanks;
 import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.IneffectiveRestrictions;
 import dev.metallbj.config.PoolReach;
-import dev.metallbj.config.VoidLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,11 +33,11 @@ public final class ConfigWarnings {
     /** Returns the warnings for a pool, which do not depend on other objects. */
     public static List<String> of(IPAddressPool pool) {
         ConfigWarnings found = new ConfigWarnings(pool);
-        found.entries(pool.getSpec().addresses());
+        found.checkAddresses(pool.getSpec().addresses());
         IPAddressPool.ServiceAllocation allocation = pool.getSpec().serviceAllocation();
         if (allocation != null) {
-            found.anyValue("spec.serviceAllocation.namespaceSelectors", allocation.namespaceSelectors());
-            found.anyValue("spec.serviceAllocation.serviceSelectors", allocation.serviceSelectors());
+            found.checkWildcards("spec.serviceAllocation.namespaceSelectors", allocation.namespaceSelectors());
+            found.checkWildcards("spec.serviceAllocation.serviceSelectors", allocation.serviceSelectors());
         }
         return found.warnings;
     }
@@ -54,16 +54,16 @@ public final class ConfigWarnings {
             L2Advertisement advertisement, Collection<IPAddressPool> pools, Collection<L2Advertisement> others) {
         ConfigWarnings found = new ConfigWarnings(advertisement);
         L2Advertisement.Spec spec = advertisement.getSpec();
-        found.anyValue("spec.ipAddressPoolSelectors", spec.ipAddressPoolSelectors());
-        found.anyValue("spec.nodeSelectors", spec.nodeSelectors());
-        found.anyValue("spec.serviceSelectors", spec.serviceSelectors());
+        found.checkWildcards("spec.ipAddressPoolSelectors", spec.ipAddressPoolSelectors());
+        found.checkWildcards("spec.nodeSelectors", spec.nodeSelectors());
+        found.checkWildcards("spec.serviceSelectors", spec.serviceSelectors());
         for (int i = 0; i < spec.preferredNodeSelectors().size(); i++) {
-            found.anyValue(
+            found.checkWildcards(
                     "spec.preferredNodeSelectors[" + i + "].preference",
                     spec.preferredNodeSelectors().get(i).preference());
         }
         found.warnings.addAll(unknownPools(advertisement, names(pools)));
-        found.voidLimits(advertisement, pools, others);
+        found.checkIneffectiveRestrictions(advertisement, pools, others);
         return found.warnings;
     }
 
@@ -80,20 +80,20 @@ public final class ConfigWarnings {
         return unknown;
     }
 
-    private void entries(List<String> addresses) {
+    private void checkAddresses(List<String> addresses) {
         for (int i = 0; i < addresses.size(); i++) {
             String entry = object + ": spec.addresses[" + i + "] \"" + addresses.get(i) + "\" ";
             AddressEntry.warning(addresses.get(i)).ifPresent(warning -> warnings.add(entry + warning));
         }
     }
 
-    private void anyValue(String field, List<Selector> selectors) {
+    private void checkWildcards(String field, List<Selector> selectors) {
         for (int i = 0; i < selectors.size(); i++) {
-            anyValue(field + "[" + i + "]", selectors.get(i));
+            checkWildcards(field + "[" + i + "]", selectors.get(i));
         }
     }
 
-    private void anyValue(String field, Selector selector) {
+    private void checkWildcards(String field, Selector selector) {
         for (Map.Entry<String, String> label : new TreeMap<>(selector.matchLabels()).entrySet()) {
             if (label.getValue().equals(ANY_VALUE)) {
                 warnings.add(object
@@ -107,7 +107,7 @@ public final class ConfigWarnings {
         }
     }
 
-    private void voidLimits(
+    private void checkIneffectiveRestrictions(
             L2Advertisement advertisement, Collection<IPAddressPool> pools, Collection<L2Advertisement> others) {
         Map<String, Map<String, String>> labels = new HashMap<>();
         pools.forEach(pool -> labels.put(name(pool), labels(pool)));
@@ -118,8 +118,10 @@ public final class ConfigWarnings {
             dev.metallbj.config.L2Advertisement read = read(other, problems);
             if (problems.isEmpty()) {
                 PoolReach reach = PoolReach.of(read, labels);
-                VoidLimits.between(own, reach).ifPresent(limits -> warnings.add(object + ": " + limits.ofLimited()));
-                VoidLimits.between(reach, own).ifPresent(limits -> warnings.add(object + ": " + limits.ofUnlimited()));
+                IneffectiveRestrictions.between(own, reach)
+                        .ifPresent(restrictions -> warnings.add(object + ": " + restrictions.warningForRestricted()));
+                IneffectiveRestrictions.between(reach, own)
+                        .ifPresent(restrictions -> warnings.add(object + ": " + restrictions.warningForUnrestricted()));
             }
         }
     }

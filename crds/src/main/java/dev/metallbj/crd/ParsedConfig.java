@@ -39,7 +39,7 @@ public sealed interface ParsedConfig {
      */
     record Invalid(List<ConfigProblem> problems) implements ParsedConfig {
         /** Keeps the summary readable. A Kubernetes Event holds only 1,024 bytes of it anyway. */
-        private static final int PROBLEMS_IN_SUMMARY = 10;
+        private static final int MAX_PROBLEMS_IN_SUMMARY = 10;
 
         public Invalid {
             problems = List.copyOf(problems);
@@ -48,10 +48,10 @@ public sealed interface ParsedConfig {
         /** Returns one line with the first problems and the number of remaining ones. */
         public String summary() {
             StringBuilder text = new StringBuilder();
-            for (int i = 0; i < Math.min(problems.size(), PROBLEMS_IN_SUMMARY); i++) {
+            for (int i = 0; i < Math.min(problems.size(), MAX_PROBLEMS_IN_SUMMARY); i++) {
                 text.append(i == 0 ? "" : "; ").append(problems.get(i));
             }
-            int rest = problems.size() - PROBLEMS_IN_SUMMARY;
+            int rest = problems.size() - MAX_PROBLEMS_IN_SUMMARY;
             return rest <= 0 ? text.toString() : text + "; and " + rest + " more";
         }
     }

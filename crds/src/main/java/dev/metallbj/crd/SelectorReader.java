@@ -18,9 +18,9 @@ import java.util.TreeMap;
  */
 public final class SelectorReader {
     // The key for detecting duplicates. A matchLabels entry and an In expression with one value count as different.
-    private record Meaning(Map<String, String> labels, List<Requirement> expressions) {}
+    private record SelectorKey(Map<String, String> labels, List<Requirement> expressions) {}
 
-    private record Checked(Meaning meaning, LabelSelector selector) {}
+    private record ParsedSelector(SelectorKey key, LabelSelector selector) {}
 
     private final ProblemList problems;
 
@@ -30,11 +30,11 @@ public final class SelectorReader {
 
     /** Reads a list of selectors and rejects duplicates. */
     public List<LabelSelector> readList(String field, List<Selector> selectors) {
-        Map<Meaning, Integer> seen = new HashMap<>();
+        Map<SelectorKey, Integer> seen = new HashMap<>();
         List<LabelSelector> read = new ArrayList<>(selectors.size());
         for (int i = 0; i < selectors.size(); i++) {
-            Checked checked = check(field + "[" + i + "]", selectors.get(i), true);
-            Integer before = seen.putIfAbsent(checked.meaning(), i);
+            ParsedSelector checked = check(field + "[" + i + "]", selectors.get(i), true);
+            Integer before = seen.putIfAbsent(checked.key(), i);
             if (before != null) {
                 problems.add(
                         DUPLICATE_SELECTOR,
@@ -52,7 +52,7 @@ public final class SelectorReader {
         return check(field, selector, false).selector();
     }
 
-    private Checked check(String field, Selector selector, boolean eachOnce) {
+    private ParsedSelector check(String field, Selector selector, boolean rejectDuplicates) {
         List<Requirement> all = new ArrayList<>();
         for (Map.Entry<String, String> label : new TreeMap<>(selector.matchLabels()).entrySet()) {
             try {
@@ -62,12 +62,13 @@ public final class SelectorReader {
             }
         }
         List<Requirement> expressions =
-                checkExpressions(field + ".matchExpressions", selector.matchExpressions(), eachOnce);
+                checkExpressions(field + ".matchExpressions", selector.matchExpressions(), rejectDuplicates);
         all.addAll(expressions);
-        return new Checked(new Meaning(selector.matchLabels(), expressions), new LabelSelector(all));
+        return new ParsedSelector(new SelectorKey(selector.matchLabels(), expressions), new LabelSelector(all));
     }
 
-    private List<Requirement> checkExpressions(String field, List<Selector.Expression> expressions, boolean eachOnce) {
+    private List<Requirement> checkExpressions(
+            String field, List<Selector.Expression> expressions, boolean rejectDuplicates) {
         List<Requirement> read = new ArrayList<>(expressions.size());
         for (int i = 0; i < expressions.size(); i++) {
             Selector.Expression expression = expressions.get(i);
@@ -76,7 +77,7 @@ public final class SelectorReader {
             try {
                 Requirement requirement =
                         Requirement.ofExpression(expression.key(), expression.operator(), expression.values());
-                if (eachOnce && read.contains(requirement)) {
+                if (rejectDuplicates && read.contains(requirement)) {
                     problems.add(DUPLICATE_EXPRESSION, place, text, "is listed twice in this selector; remove one");
                 }
                 read.add(requirement);

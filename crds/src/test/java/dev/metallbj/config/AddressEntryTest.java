@@ -37,7 +37,7 @@ class AddressEntryTest {
                 "\u3000192.0.2.10\u2007-\u202f192.0.2.20\u200b|192.0.2.10-192.0.2.20",
                 "\ufeff2001:db8::/120\u0085|2001:db8::-2001:db8::ff",
             })
-    void blocksAndRanges(String text, String range) throws InvalidTextException {
+    void parsesBlocksAndRanges(String text, String range) throws InvalidTextException {
         assertEquals(range, AddressEntry.parse(text).toString());
     }
 
@@ -81,7 +81,7 @@ class AddressEntryTest {
                 "::ffff:0:0/95|MIXED_FAMILIES|::ffff:0:0/96",
                 "::/80|MIXED_FAMILIES|::ffff:0:0/96",
             })
-    void everythingElseIsExplained(String text, ConfigProblem.Rule rule, String explanation) {
+    void explainsInvalidEntries(String text, ConfigProblem.Rule rule, String explanation) {
         InvalidTextException problem = assertThrows(InvalidTextException.class, () -> AddressEntry.parse(text));
         assertEquals(rule, problem.rule());
         assertTrue(problem.explanation().contains(explanation), problem.explanation());
@@ -97,7 +97,7 @@ class AddressEntryTest {
         "FE63, SMALL HYPHEN-MINUS",
         "FF0D, FULLWIDTH HYPHEN-MINUS",
     })
-    void aDashThatIsNoHyphenIsNamedWithItsPlace(String code, String name) {
+    void namesAUnicodeDashAndItsPosition(String code, String name) {
         String text = "192.0.2.30 " + Character.toString(Integer.parseInt(code, 16)) + " 192.0.2.39";
         InvalidTextException problem = assertThrows(InvalidTextException.class, () -> AddressEntry.parse(text));
         assertEquals(
@@ -114,13 +114,13 @@ class AddressEntryTest {
                 "192.0.2.1–192.0.2.2, 192.0.2.5–192.0.2.6|instead of \"-\", and contains 2 entries; make each a separate list"
                         + " item: 192.0.2.1-192.0.2.2, 192.0.2.5-192.0.2.6",
             })
-    void otherCharactersAreNamedToo(String text, String explanation) {
+    void namesOtherNonAsciiCharacters(String text, String explanation) {
         InvalidTextException problem = assertThrows(InvalidTextException.class, () -> AddressEntry.parse(text));
         assertTrue(problem.explanation().contains(explanation), problem.explanation());
     }
 
     @Test
-    void anAddressInsideABlockIsWarnedOf() {
+    void warnsAboutHostBitsInABlock() {
         assertEquals(
                 Optional.of("covers all addresses from 192.0.2.0 to 192.0.2.255; for only 192.0.2.11 use 192.0.2.11/32,"
                         + " and for the whole block use 192.0.2.0/24"),
@@ -136,7 +136,7 @@ class AddressEntryTest {
     }
 
     @Test
-    void adviceIsValid() throws InvalidTextException {
+    void suggestsAValidRangeForAReversedOne() throws InvalidTextException {
         InvalidTextException problem =
                 assertThrows(InvalidTextException.class, () -> AddressEntry.parse("2001:db8::9-2001:db8::1"));
         String advised = problem.explanation().replaceAll(".*did you mean (\\S+)\\?", "$1");

@@ -25,7 +25,7 @@ class AddressOverlapsTest {
     }
 
     @Test
-    void aWideEntryIsRememberedBehindNarrowOnes() {
+    void findsOverlapsWithAWideEntryAfterNarrowOnes() {
         List<ConfigProblem> problems = AddressOverlaps.find(List.of(
                 entry("wide", "w", 0, 200),
                 entry("narrow", "n", 10, 20),

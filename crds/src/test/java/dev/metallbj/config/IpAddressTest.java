@@ -89,7 +89,7 @@ class IpAddressTest {
                 "2001:db8::1/64",
                 "::\u0661"
             })
-    void refusesEverythingElse(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertEquals(Optional.empty(), IpAddress.tryParse(text));
         String message = assertThrows(IllegalArgumentException.class, () -> IpAddress.parse(text))
                 .getMessage();
@@ -97,13 +97,13 @@ class IpAddressTest {
     }
 
     @Test
-    void eightGroupsMayNotHaveAGapOfNothing() {
+    void rejectsADoubleColonWithEightGroups() {
         // RFC 4291 allows "::" to replace a single group, although RFC 5952 never writes it, but not zero groups.
         assertEquals(Optional.empty(), IpAddress.tryParse("1:2:3:4::5:6:7:8"));
     }
 
     @Test
-    void textOfEveryAddressReadsBackAsItself() throws UnknownHostException {
+    void randomAddressesSurviveARoundTrip() throws UnknownHostException {
         Random random = new Random(5952);
         for (int i = 0; i < 20_000; i++) {
             // Zero groups are frequent, so that "::" occurs in every position.
@@ -130,7 +130,7 @@ class IpAddressTest {
     }
 
     @Test
-    void orderIsThatOfTheNumber() {
+    void sortsNumerically() {
         String[] ascending = {
             "::", "::1", "0.0.0.0", "9.0.0.0", "10.0.0.0", "192.0.2.1", "255.255.255.255", "::1:0:0:0", "1::", "8000::"
         };
@@ -140,7 +140,7 @@ class IpAddressTest {
     }
 
     @Test
-    void neighboursCarryOverTheMiddle() {
+    void nextAndPreviousCarryAcrossThe64BitBoundary() {
         IpAddress low = IpAddress.parse("2001:db8::ffff:ffff:ffff:ffff");
         IpAddress high = IpAddress.parse("2001:db8:0:1::");
         assertEquals(high, low.next());

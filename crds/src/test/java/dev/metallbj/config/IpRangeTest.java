@@ -58,8 +58,8 @@ class IpRangeTest {
             }
             assertEquals(range.last().next(), next, range::toString);
             assertTrue(range.cidrs().size() <= (v4 ? 62 : 254), range::toString);
-            BigInteger most = BigInteger.valueOf(Long.MAX_VALUE);
-            assertEquals(covered.min(most).longValueExact(), range.size(), range::toString);
+            BigInteger max = BigInteger.valueOf(Long.MAX_VALUE);
+            assertEquals(covered.min(max).longValueExact(), range.size(), range::toString);
         }
     }
 
@@ -72,7 +72,7 @@ class IpRangeTest {
     }
 
     @Test
-    void buggyAddressesAreCountedAsIfWalked() {
+    void buggyCountMatchesAnEnumeration() {
         Random random = new Random(255);
         for (int i = 0; i < 200; i++) {
             int first = 0xc000_0200 + random.nextInt(600);
@@ -89,7 +89,7 @@ class IpRangeTest {
     }
 
     @Test
-    void familiesDoNotMeet() {
+    void rangesOfDifferentFamiliesNeverOverlap() {
         IpRange everyV6 = range("::", "ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff");
         assertFalse(everyV6.contains(IpAddress.parse("192.0.2.1")));
         assertFalse(everyV6.overlaps(range("0.0.0.0", "255.255.255.255")));
@@ -98,7 +98,7 @@ class IpRangeTest {
     }
 
     @Test
-    void bordersBelongToTheRange() {
+    void boundsAreInclusive() {
         IpRange range = range("192.0.2.10", "192.0.2.20");
         assertTrue(range.contains(range.first()) && range.contains(range.last()));
         assertFalse(range.contains(range.first().previous())

@@ -31,7 +31,8 @@ class LabelSelectorTest {
         "app, DoesNotExist, '', false",
         "missing, DoesNotExist, '', true",
     })
-    void operators(String key, String operator, String values, boolean matches) throws InvalidTextException {
+    void evaluatesEachOperator(String key, String operator, String values, boolean matches)
+            throws InvalidTextException {
         List<String> list = values.isEmpty() ? List.of() : List.of(values.split(" "));
         LabelSelector selector = new LabelSelector(List.of(Requirement.ofExpression(key, operator, list)));
         assertEquals(matches, selector.matches(LABELS));
@@ -71,7 +72,7 @@ class LabelSelectorTest {
         "bad key!, Exists, '', label name",
         "Bad.Prefix/app, Exists, '', label prefix",
     })
-    void wrongExpressionsAreExplained(String key, String operator, String values, String explanation) {
+    void explainsInvalidExpressions(String key, String operator, String values, String explanation) {
         List<String> list = values.isEmpty() ? List.of() : List.of(values.split(" "));
         InvalidTextException problem =
                 assertThrows(InvalidTextException.class, () -> Requirement.ofExpression(key, operator, list));
@@ -80,7 +81,7 @@ class LabelSelectorTest {
     }
 
     @Test
-    void aValueMayStandOnceInAnExpression() {
+    void rejectsADuplicateValueInAnExpression() {
         InvalidTextException problem = assertThrows(
                 InvalidTextException.class, () -> Requirement.ofExpression("app", "In", List.of("x", "y", "x")));
         assertEquals(ConfigProblem.Rule.DUPLICATE_EXPRESSION, problem.rule());
@@ -88,7 +89,7 @@ class LabelSelectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "A.b_c-9", "example.com/app", "a-b.c-d/x", "0/0", "app.kubernetes.io/name"})
-    void legalKeys(String key) throws InvalidTextException {
+    void acceptsValidKeys(String key) throws InvalidTextException {
         assertEquals(key, Requirement.ofLabel(key, "").key());
     }
 
@@ -98,12 +99,12 @@ class LabelSelectorTest {
                 "", "/", "a/", "/a", "a/b/c", "-a", "a-", ".a", "a_", "a b", "é", "A/b", "a..b/c", "a-.b/c", "a.-b/c",
                 ".a/b", "a./b", "a_b/c"
             })
-    void illegalKeys(String key) {
+    void rejectsInvalidKeys(String key) {
         assertThrows(InvalidTextException.class, () -> Requirement.ofLabel(key, ""));
     }
 
     @Test
-    void lengthsAreBounded() throws InvalidTextException {
+    void enforcesMaximumLengths() throws InvalidTextException {
         String longest = "x".repeat(63);
         String prefix = ("p".repeat(62) + ".").repeat(4) + "q";
         assertEquals(253, prefix.length());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class NetworkDigestTest {
     /** Speakers of different versions compare these digests. */
     @Test
-    void theNumbersNeverChange() {
+    void digestsAreStableAcrossVersions() {
         assertEquals(new NetworkDigest(IpFamily.IPV4, 24, 0xc633_6400), of("198.51.100.77", 24));
         assertEquals(new NetworkDigest(IpFamily.IPV4, 32, 0xc633_644d), NetworkDigest.of(ip("198.51.100.77")));
         // CRC-32 of the 16 bytes of 2001:db8:51::.
@@ -21,7 +21,7 @@ final class NetworkDigestTest {
     private static final int IPV6_DIGEST = 0xb1a5822a;
 
     @Test
-    void addressesOfOneNetworkHaveOneDigestAndNeighboursAnother() {
+    void digestsAreEqualOnlyWithinANetwork() {
         assertEquals(of("198.51.100.1", 24), of("198.51.100.254", 24));
         assertNotEquals(of("198.51.100.1", 24), of("198.51.101.1", 24));
         assertNotEquals(of("198.51.100.1", 24), of("198.51.100.1", 25));
@@ -34,7 +34,7 @@ final class NetworkDigestTest {
     }
 
     @Test
-    void aPrefixLengthFitsItsFamily() {
+    void rejectsAPrefixLengthOutOfRange() {
         assertThrows(IllegalArgumentException.class, () -> new NetworkDigest(IpFamily.IPV4, 33, 0));
         assertThrows(IllegalArgumentException.class, () -> new NetworkDigest(IpFamily.IPV6, -1, 0));
     }

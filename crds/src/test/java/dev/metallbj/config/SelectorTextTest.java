@@ -33,7 +33,7 @@ final class SelectorTextTest {
                 "in in (in),notin=in",
                 "A_b-c.D=E_f-g.H",
             })
-    void isASelector(String text) {
+    void acceptsValidSelectors(String text) {
         assertDoesNotThrow(() -> SelectorText.check(text));
     }
 
@@ -69,17 +69,17 @@ final class SelectorTextTest {
             },
             ignoreLeadingAndTrailingWhitespace = true,
             quoteCharacter = '`')
-    void isNone(String text, String reason) {
+    void rejectsInvalidSelectors(String text, String reason) {
         String message = assertThrows(InvalidTextException.class, () -> SelectorText.check(text))
                 .explanation();
         assertTrue(message.contains(reason), message);
     }
 
     @Test
-    void whateverIsTypedNothingElseIsThrown() {
+    void randomInputThrowsOnlyInvalidTextException() {
         Random random = new Random(1);
         String characters = "ab/.-=!(),<> \tin\u00e4\ud83d\ude00";
-        int good = 0;
+        int accepted = 0;
         for (int i = 0; i < 100_000; i++) {
             StringBuilder text = new StringBuilder();
             for (int j = random.nextInt(10); j > 0; j--) {
@@ -87,11 +87,11 @@ final class SelectorTextTest {
             }
             try {
                 SelectorText.check(text.toString());
-                good++;
+                accepted++;
             } catch (InvalidTextException _) {
                 // The test above checks the messages.
             }
         }
-        assertTrue(good > 1000 && good < 99_000, "of 100000: " + good);
+        assertTrue(accepted > 1000 && accepted < 99_000, accepted + " of 100000 inputs were accepted");
     }
 }

@@ -75,7 +75,7 @@ class ConfigParserTest {
     }
 
     @Test
-    void differentWaysToSelectTheSameAreNotTwice() {
+    void matchLabelsAndAnEquivalentExpressionAreNotDuplicates() {
         assertInstanceOf(
                 ParsedConfig.Valid.class,
                 ResourceYaml.of(advertisement(
@@ -114,7 +114,7 @@ class ConfigParserTest {
     }
 
     @Test
-    void theSummaryStaysReadable() {
+    void theSummaryListsOnlyTheFirstProblems() {
         StringBuilder addresses = new StringBuilder();
         for (int i = 0; i < 5_000; i++) {
             addresses.append("rubbish").append(i).append(", ");
@@ -143,7 +143,7 @@ class ConfigParserTest {
     }
 
     @Test
-    void blanksAroundNamesMeanNothing() {
+    void ignoresWhitespaceAroundNames() {
         ParsedConfig.Valid valid = assertInstanceOf(
                 ParsedConfig.Valid.class,
                 ResourceYaml.of(pool(
@@ -163,7 +163,7 @@ class ConfigParserTest {
     }
 
     @Test
-    void whatAnAppliedPoolBringsIsSaidOfIt() {
+    void attributesAnOverlapToTheAppliedPool() {
         ResourceYaml stored = ResourceYaml.of(pool("m", "{addresses: [192.0.2.0/28]}")
                 + pool("x", "{addresses: [192.0.2.0/30, 198.51.100.0/24]}")
                 + pool("y", "{addresses: [rubbish]}"));
@@ -187,7 +187,7 @@ class ConfigParserTest {
     }
 
     @Test
-    void tensOfThousandsOfEntriesAreQuick() {
+    void parsesFiftyThousandEntriesQuickly() {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < 50_000; i++) {
             addresses.add("2001:db8::" + Integer.toHexString(i / 0x1000) + ":" + Integer.toHexString(i % 0x1000 * 16)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the warnings for valid settings: the value {@code *}, missing pools and ineffective restrictions. */
 class ConfigWarningsTest {
     @Test
-    void anyValueIsExplainedWhereverASelectorStands() {
+    void warnsAboutAWildcardInEverySelectorField() {
         assertEquals(
                 List.of(
                         "IPAddressPool ns/p: spec.serviceAllocation.namespaceSelectors[1].matchLabels \"team: *\""
@@ -47,7 +47,7 @@ class ConfigWarningsTest {
     }
 
     @Test
-    void anAddressInsideABlockIsPointedAt() {
+    void warnsAboutHostBitsInABlock() {
         assertEquals(
                 List.of(
                         "IPAddressPool ns/p: spec.addresses[1] \"192.0.2.77/26\" covers all addresses from 192.0.2.64 to"
@@ -56,7 +56,7 @@ class ConfigWarningsTest {
     }
 
     @Test
-    void limitsBesideAnUnlimitedAdvertisementAreVoid() {
+    void warnsAboutRestrictionsThatAnotherAdvertisementOverrides() {
         L2Advertisement unlimited = advertisement("default", "{ipAddressPools: [a, b]}");
         L2Advertisement limited = advertisement(
                 "some", "{ipAddressPools: [a], interfaces: [eth0], nodeSelectors: [{matchLabels: {n: m}}]}");
@@ -80,7 +80,7 @@ class ConfigWarningsTest {
     }
 
     @Test
-    void poolsAreFoundBySelectorToo() {
+    void findsIneffectiveRestrictionsForPoolsSelectedByLabel() {
         L2Advertisement everything = advertisement("everything", "{}");
         L2Advertisement limited = advertisement(
                 "some",
@@ -98,7 +98,7 @@ class ConfigWarningsTest {
     }
 
     @Test
-    void limitsThatStillMeanSomethingAreNotVoid() {
+    void doesNotWarnAboutEffectiveRestrictions() {
         List<IPAddressPool> pools = List.of(pool("a", "", "{}"), pool("b", "", "{}"));
         L2Advertisement limited = advertisement("some", "{ipAddressPools: [a], interfaces: [eth0]}");
         // No warning for a different pool, for a restricted second advertisement, or for a selector that matches
@@ -134,7 +134,7 @@ class ConfigWarningsTest {
     }
 
     @Test
-    void theParserSaysSoToo() {
+    void theParserAlsoReportsIneffectiveRestrictions() {
         String yaml = yaml("IPAddressPool", "a", "", "{addresses: [192.0.2.0/28]}")
                 + yaml("L2Advertisement", "default", "", "{}")
                 + yaml("L2Advertisement", "some", "", "{interfaces: [eth0]}");
@@ -148,7 +148,7 @@ class ConfigWarningsTest {
 
     /** One advertisement makes the restrictions of 500 others ineffective. Finding them must not compare all pairs. */
     @Test
-    void aThousandPoolsWithAnAdvertisementEachAreReadAtOnce() {
+    void parsesAThousandPoolsAndAdvertisementsQuickly() {
         List<IPAddressPool> pools = new ArrayList<>();
         List<L2Advertisement> advertisements = new ArrayList<>(List.of(advertisement("everything", "{}")));
         for (int i = 0; i < 1_000; i++) {

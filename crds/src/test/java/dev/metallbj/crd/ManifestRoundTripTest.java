@@ -29,7 +29,7 @@ class ManifestRoundTripTest {
                 "layer2-options.yaml",
                 "everything.yaml"
             })
-    void nothingIsLost(String file) {
+    void manifestsSurviveARoundTrip(String file) {
         ResourceYaml read = ResourceYaml.ofFile(file);
         assertInstanceOf(ParsedConfig.Valid.class, read.parse());
         for (IPAddressPool pool : read.pools()) {
@@ -55,7 +55,7 @@ class ManifestRoundTripTest {
     }
 
     @Test
-    void oneAddressOnRequest() {
+    void parsesASingleAddressPoolWithoutAutoAssign() {
         Config config = config("floating-ip.yaml");
         Pool pool = config.pools().getFirst();
         assertFalse(pool.autoAssign());
@@ -70,7 +70,7 @@ class ManifestRoundTripTest {
     }
 
     @Test
-    void anAdvertisementWithoutSpecIsForEverything() {
+    void anAdvertisementWithoutSpecSelectsEverything() {
         Config config = config("home-minimal.yaml");
         assertEquals(255, config.pools().getFirst().size());
         assertTrue(config.pools().getFirst().autoAssign());
@@ -81,7 +81,7 @@ class ManifestRoundTripTest {
     }
 
     @Test
-    void aStarIsEveryNodeThatHasTheLabel() {
+    void aWildcardSelectsEveryNodeThatHasTheLabel() {
         dev.metallbj.config.L2Advertisement advertisement =
                 config("home-full.yaml").advertisementsOf("primary").getFirst();
         assertTrue(advertisement.selectsNode(Map.of("kubernetes.io/hostname", "n1")));
@@ -89,7 +89,7 @@ class ManifestRoundTripTest {
     }
 
     @Test
-    void everyFieldArrives() {
+    void parsesEveryField() {
         Config config = config("everything.yaml");
         Pool pool = config.pools().getFirst();
         assertTrue(pool.avoidBuggyIps());
@@ -103,7 +103,8 @@ class ManifestRoundTripTest {
         assertFalse(pool.serviceAllocation().orElseThrow().matches("shop", Map.of(), Map.of("app", "db")));
         assertFalse(pool.serviceAllocation().orElseThrow().matches("x", Map.of("team", "b"), Map.of("app", "api")));
         List<dev.metallbj.config.L2Advertisement> advertisements = config.advertisementsOf("team");
-        assertEquals(1, advertisements.size(), "reached by name and by selector, it counts once");
+        assertEquals(
+                1, advertisements.size(), "an advertisement that selects the pool by name and by label counts once");
         assertEquals(101, advertisements.getFirst().preference(Map.of("zone", "a")));
         assertEquals(1, advertisements.getFirst().preference(Map.of()));
         assertFalse(advertisements.getFirst().selectsNode(Map.of("node-role.kubernetes.io/control-plane", "")));
@@ -114,7 +115,7 @@ class ManifestRoundTripTest {
     }
 
     @Test
-    void whatSpeakersAndControllerWriteGoesThereAndBack() {
+    void statusResourcesSurviveARoundTrip() {
         ServiceL2Status l2 = new ServiceL2Status();
         l2.setStatus(new ServiceL2Status.Status("n1", "web", "shop", List.of(new ServiceL2Status.Interface("eth0"))));
         assertEquals(

@@ -42,10 +42,10 @@ import org.junit.jupiter.api.Test;
  * <p>Address counts that differ are not skipped. They must equal a BigInteger count of MetalLB's CIDR blocks.
  */
 class PoolsVectorsTest {
-    private static final String MIXED = "a range from one family to the other is refused";
+    private static final String MIXED = "a range across IP families is rejected";
     private static final String EXACT = "counters are exact, saturating at 2^63-1";
-    private static final String BLANKS = "blanks at the ends of a block do not count";
-    private static final BigInteger MOST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final String BLANKS = "whitespace around a block is ignored";
+    private static final BigInteger MAX_COUNT = BigInteger.valueOf(Long.MAX_VALUE);
     private static final Map<String, Integer> SKIPPED = new TreeMap<>(Map.of(MIXED, 0, EXACT, 0, BLANKS, 0));
 
     @AfterAll
@@ -54,12 +54,12 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void addresses() throws IOException {
+    void parsesAddressEntriesLikeMetalLb() throws IOException {
         int cases = 0;
         for (JsonNode entry : VectorFile.read("pools.json").get("addresses")) {
             String text = entry.get("address").asText();
             Optional<Rule> error = addressRule(entry);
-            if (error.equals(Optional.of(Rule.BAD_CIDR)) && isReadWithoutBlanks(text)) {
+            if (error.equals(Optional.of(Rule.BAD_CIDR)) && isValidWhenTrimmed(text)) {
                 SKIPPED.merge(BLANKS, 1, Integer::sum);
                 error = Optional.empty();
             }
@@ -77,7 +77,7 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void configurations() throws IOException {
+    void validatesConfigurationsLikeMetalLb() throws IOException {
         int cases = 0;
         for (JsonNode configuration : VectorFile.read("pools.json").get("configurations")) {
             String id = configuration.get("id").asText();
@@ -96,10 +96,10 @@ class PoolsVectorsTest {
         assertTrue(cases > 0, "no configurations");
     }
 
-    private static boolean isReadWithoutBlanks(String text) {
+    private static boolean isValidWhenTrimmed(String text) {
         try {
             return !text.strip().equals(text) && AddressEntry.parse(text).equals(AddressEntry.parse(text.strip()));
-        } catch (InvalidTextException stillWrong) {
+        } catch (InvalidTextException e) {
             return false;
         }
     }
@@ -160,9 +160,9 @@ class PoolsVectorsTest {
         checkSize(what, expected.get("total"), v4.add(v6), pool.size());
     }
 
-    private static void checkSize(String what, JsonNode original, BigInteger counted, long ours) {
-        assertEquals(counted.min(MOST).longValueExact(), ours, what);
-        if (Long.parseLong(original.asText()) != ours) {
+    private static void checkSize(String what, JsonNode metallb, BigInteger counted, long actual) {
+        assertEquals(counted.min(MAX_COUNT).longValueExact(), actual, what);
+        if (Long.parseLong(metallb.asText()) != actual) {
             SKIPPED.merge(EXACT, 1, Integer::sum);
         }
     }
@@ -269,9 +269,9 @@ class PoolsVectorsTest {
                     what);
         }
         List<String> selectors = texts(expected.get("serviceSelectors"));
-        List<String> ours = selectorTexts(allocation.serviceSelectors());
+        List<String> actual = selectorTexts(allocation.serviceSelectors());
         // If nothing else is set, MetalLB adds a selector that matches everything. An empty list is equivalent.
-        assertEquals(selectors.equals(List.of("")) && ours.isEmpty() ? List.of() : selectors, ours, what);
+        assertEquals(selectors.equals(List.of("")) && actual.isEmpty() ? List.of() : selectors, actual, what);
     }
 
     private static boolean matchesAny(List<LabelSelector> selectors, Map<String, String> labels) {

@@ -63,10 +63,10 @@ public final class ManifestGenerator {
 
     /** Writes the CRDs to the directory in the first argument, and updates the reference page in the second. */
     public static void main(String[] arguments) throws IOException {
-        Path folder = Path.of(arguments[0]);
-        Files.createDirectories(folder);
+        Path directory = Path.of(arguments[0]);
+        Files.createDirectories(directory);
         Map<String, String> files = generate();
-        try (DirectoryStream<Path> present = Files.newDirectoryStream(folder, "*.yaml")) {
+        try (DirectoryStream<Path> present = Files.newDirectoryStream(directory, "*.yaml")) {
             for (Path file : present) {
                 if (!files.containsKey(file.getFileName().toString())) {
                     Files.delete(file);
@@ -74,11 +74,11 @@ public final class ManifestGenerator {
             }
         }
         for (Map.Entry<String, String> file : files.entrySet()) {
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
         Path page = Path.of(arguments[1]);
-        Files.writeString(page, ReferencePage.update(Files.readString(page), files));
-        System.out.println("wrote " + files.size() + " manifests to " + folder + ", and the tables of " + page);
+        Files.writeString(page, ReferencePageGenerator.update(Files.readString(page), files));
+        System.out.println("wrote " + files.size() + " manifests to " + directory + ", and the tables of " + page);
     }
 
     /** Returns the content of each file, sorted by file name. */
@@ -86,35 +86,35 @@ public final class ManifestGenerator {
         Map<String, String> files = new TreeMap<>();
         for (Class<? extends MetallbResource> kind : KINDS) {
             ObjectNode manifest = YAML.valueToTree(fromClass(kind));
-            ManifestFinish.complete(kind, manifest);
+            CrdPostProcessor.complete(kind, manifest);
             add(manifest, files);
         }
         return files;
     }
 
     private static void add(ObjectNode manifest, Map<String, String> files) throws JsonProcessingException {
-        ManifestFinish.sort(manifest);
+        CrdPostProcessor.sort(manifest);
         files.put(manifest.at("/metadata/name").asText() + ".yaml", HEADER + YAML.writeValueAsString(manifest));
     }
 
     private static CustomResourceDefinition fromClass(Class<? extends MetallbResource> kind) {
-        AtomicReference<HasMetadata> made = new AtomicReference<>();
+        AtomicReference<HasMetadata> generated = new AtomicReference<>();
         new CRDGenerator()
                 .customResourceClasses(kind)
-                .withOutput(new Discarded())
+                .withOutput(new DiscardingOutput())
                 .withPostProcessor(new CRDPostProcessor() {
                     @Override
                     public HasMetadata process(HasMetadata crd, String version) {
-                        made.set(crd);
+                        generated.set(crd);
                         return crd;
                     }
                 })
                 .generate();
-        return (CustomResourceDefinition) made.get();
+        return (CustomResourceDefinition) generated.get();
     }
 
     // The generator always writes its result. Only the object is needed, so discard the text.
-    private static final class Discarded implements CRDGenerator.CRDOutput<OutputStream> {
+    private static final class DiscardingOutput implements CRDGenerator.CRDOutput<OutputStream> {
         @Override
         public OutputStream outputFor(String name) {
             return new ByteArrayOutputStream();

@@ -16,31 +16,31 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that {@code crds/manifests} matches the classes. */
 class ManifestsTest {
-    private static final Path FOLDER = Path.of("manifests");
+    private static final Path MANIFEST_DIRECTORY = Path.of("manifests");
     private static final Path PAGE = Path.of("../docs/reference/configuration.md");
-    private static final String ADVICE =
-            "crds/manifests is not what the classes in dev.metallbj.crd say; run: make crds";
+    private static final String STALE_MESSAGE =
+            "crds/manifests does not match the classes in dev.metallbj.crd; run: make crds";
 
     @Test
     void manifestsAreCurrent() throws IOException {
         Map<String, String> present = new TreeMap<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(FOLDER)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(MANIFEST_DIRECTORY)) {
             for (Path file : files) {
                 present.put(file.getFileName().toString(), Files.readString(file));
             }
         }
         Map<String, String> wanted = ManifestGenerator.generate();
-        assertEquals(wanted.keySet(), present.keySet(), ADVICE);
-        wanted.forEach((name, text) -> assertEquals(text, present.get(name), name + ": " + ADVICE));
+        assertEquals(wanted.keySet(), present.keySet(), STALE_MESSAGE);
+        wanted.forEach((name, text) -> assertEquals(text, present.get(name), name + ": " + STALE_MESSAGE));
     }
 
     @Test
     void theReferencePageIsCurrent() throws IOException {
         String page = Files.readString(PAGE);
         assertEquals(
-                ReferencePage.update(page, ManifestGenerator.generate()),
+                ReferencePageGenerator.update(page, ManifestGenerator.generate()),
                 page,
-                "docs/reference/configuration.md is not what the classes in dev.metallbj.crd say; run: make crds");
+                "docs/reference/configuration.md does not match the classes in dev.metallbj.crd; run: make crds");
         assertTrue(page.contains("| `spec.addresses` | list of strings, required |"), "has tables");
     }
 

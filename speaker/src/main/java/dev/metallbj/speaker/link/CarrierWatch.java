@@ -3,7 +3,7 @@ package dev.metallbj.speaker.link;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessages;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessageDecoder;
 import dev.metallbj.speaker.link.rtnetlink.RouteRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * change counter reveals any loss between two polls. Not thread-safe.
  */
 public final class CarrierWatch implements Supplier<Optional<Carrier>> {
-    private static final Duration PATIENCE = Duration.ofMillis(100);
-    private static final int ROOM_BYTES = 32 * 1024;
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofMillis(100);
+    private static final int RECEIVE_BUFFER_BYTES = 32 * 1024;
     private static final int IFF_UP = 0x1;
     private static final int IFF_LOOPBACK = 0x8;
 
@@ -29,7 +29,7 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
     private Optional<Carrier> last = Optional.empty();
     private @Nullable NetlinkSocket socket;
     private int sequence;
-    private @Nullable RouteMessage answer;
+    private @Nullable RouteMessage response;
 
     /**
      * Creates the poller.
@@ -64,7 +64,7 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
     }
 
     private Optional<Carrier> read(String interfaceName) throws IOException {
-        return switch (ask(interfaceName)) {
+        return switch (requestLink(interfaceName)) {
             case LinkState state when (state.flags() & IFF_LOOPBACK) != 0 -> Optional.empty();
             case LinkState state ->
                 Optional.of(new Carrier(
@@ -80,25 +80,25 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
         };
     }
 
-    private RouteMessage ask(String interfaceName) throws IOException {
+    private RouteMessage requestLink(String interfaceName) throws IOException {
         NetlinkSocket open = socket;
         if (open == null) {
-            open = NetlinkSocket.open(NetlinkSocket.ANSWERS_ONLY, PATIENCE, ROOM_BYTES);
+            open = NetlinkSocket.open(NetlinkSocket.NO_GROUPS, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES);
             socket = open;
         }
-        answer = null;
+        response = null;
         if (!open.send(RouteRequest.link(++sequence, interfaceName))) {
             throw new IOException("the kernel did not accept the netlink request");
         }
-        RouteMessage present = null;
-        while (present == null) {
+        RouteMessage received = null;
+        while (received == null) {
             if (open.receive(true) <= 0) {
                 throw new IOException("the kernel did not respond to the netlink request");
             }
-            RouteMessages.read(open.received(), message -> answer = message);
-            present = answer;
+            RouteMessageDecoder.read(open.received(), message -> response = message);
+            received = response;
         }
-        return present;
+        return received;
     }
 
     private void close() {

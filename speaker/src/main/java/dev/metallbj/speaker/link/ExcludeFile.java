@@ -43,12 +43,12 @@ public final class ExcludeFile {
             return InterfaceExcludes.defaults();
         }
         Consumer<String> named = problem -> problems.accept(file + ": " + problem);
-        return expressions(text, named)
+        return parseExpressions(text, named)
                 .map(list -> InterfaceExcludes.of(list, named))
                 .orElseGet(InterfaceExcludes::defaults);
     }
 
-    private static Optional<List<String>> expressions(String yaml, Consumer<String> problems) {
+    private static Optional<List<String>> parseExpressions(String yaml, Consumer<String> problems) {
         Object document;
         try {
             document = new Load(LoadSettings.builder().build()).loadFromString(yaml);

@@ -2,7 +2,7 @@ package dev.metallbj.speaker.link;
 
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessages;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessageDecoder;
 import dev.metallbj.speaker.link.rtnetlink.RouteRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,22 +22,22 @@ import org.slf4j.LoggerFactory;
 public final class LinkMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkMonitor.class);
 
-    private static final long LIST_AGAIN_NANOS = Duration.ofSeconds(60).toNanos();
+    private static final long RELIST_INTERVAL_NANOS = Duration.ofSeconds(60).toNanos();
 
     /** The minimum interval between listings, which limits the CPU cost of repeated buffer overruns. */
-    private static final long LISTING_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long MIN_LISTING_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
     /** A listing normally takes a few milliseconds. After this time it is considered lost. */
-    private static final long LISTING_LOST_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long LISTING_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Backoff REOPENING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Backoff REOPEN_BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
     /** Enough kernel memory for the notifications of a thousand interfaces that are created at once. */
-    private static final int ROOM_BYTES = 1024 * 1024;
+    private static final int RECEIVE_BUFFER_BYTES = 1024 * 1024;
 
     /** The maximum number of reads before a snapshot is published, so that a burst of changes is batched. */
-    private static final int BUFFERS_AT_ONCE = 64;
+    private static final int MAX_READS_PER_BATCH = 64;
 
     private static final int STACK_BYTES = 128 * 1024;
 
@@ -53,15 +53,15 @@ public final class LinkMonitor implements AutoCloseable {
     private volatile NodeNetwork published = NodeNetwork.NONE;
     private volatile @Nullable NetlinkSocket socket;
     private volatile boolean closed;
-    private volatile boolean lookAgain;
+    private volatile boolean relistRequested;
 
     private Listing listing = Listing.NONE;
     private boolean listedOnce;
-    private boolean listAgain = true;
+    private boolean relistNeeded = true;
     private int sequence;
     private long listedAt;
     private int failures;
-    private boolean complainedOfMalformed;
+    private boolean loggedMalformed;
 
     /**
      * Creates the monitor without starting it.
@@ -81,9 +81,9 @@ public final class LinkMonitor implements AutoCloseable {
      * continues in the background. A netlink failure is logged and retried in the background.
      */
     public void start() {
-        long until = System.nanoTime() + LISTING_LOST_NANOS;
+        long until = System.nanoTime() + LISTING_TIMEOUT_NANOS;
         do {
-            turn();
+            runOnce();
         } while (!listedOnce && failures == 0 && System.nanoTime() - until < 0);
         thread.start();
     }
@@ -100,7 +100,7 @@ public final class LinkMonitor implements AutoCloseable {
 
     /** Requests a relist, because a failed capture suggests that an interface changed. Thread-safe and non-blocking. */
     public void lookAgain() {
-        lookAgain = true;
+        relistRequested = true;
         wake();
     }
 
@@ -114,7 +114,7 @@ public final class LinkMonitor implements AutoCloseable {
     private void wake() {
         NetlinkSocket waiting = socket;
         if (waiting != null) {
-            waiting.send(RouteRequest.nothing(0));
+            waiting.send(RouteRequest.noop(0));
         }
         LockSupport.unpark(thread);
     }
@@ -123,53 +123,54 @@ public final class LinkMonitor implements AutoCloseable {
         while (!closed) {
             if (failures > 0) {
                 double random = ThreadLocalRandom.current().nextDouble();
-                LockSupport.parkNanos(this, REOPENING.delay(failures, random).toNanos());
+                LockSupport.parkNanos(
+                        this, REOPEN_BACKOFF.delay(failures, random).toNanos());
             }
-            turn();
+            runOnce();
         }
         closeSocket();
     }
 
-    private void turn() {
+    private void runOnce() {
         try {
-            NetlinkSocket open = opened();
+            NetlinkSocket open = ensureOpen();
             beginDueListing(open, System.nanoTime());
-            take(open, open.receive(true));
-            for (int i = 1; i < BUFFERS_AT_ONCE && take(open, open.receive(false)); i++) {
+            handle(open, open.receive(true));
+            for (int i = 1; i < MAX_READS_PER_BATCH && handle(open, open.receive(false)); i++) {
                 // Drain the socket.
             }
             publish();
             failures = 0;
         } catch (IOException e) {
-            failed(e);
+            onFailure(e);
         }
     }
 
-    private NetlinkSocket opened() throws IOException {
+    private NetlinkSocket ensureOpen() throws IOException {
         NetlinkSocket open = socket;
         if (open == null) {
-            open = NetlinkSocket.open(NetlinkSocket.LINKS_AND_ADDRESSES, PATIENCE, ROOM_BYTES);
+            open = NetlinkSocket.open(NetlinkSocket.LINKS_AND_ADDRESSES, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES);
             socket = open;
             listing = Listing.NONE;
-            listAgain = true;
+            relistNeeded = true;
         }
         return open;
     }
 
     private void beginDueListing(NetlinkSocket open, long now) throws IOException {
         if (listing != Listing.NONE) {
-            if (now - listedAt > LISTING_LOST_NANOS) {
+            if (now - listedAt > LISTING_TIMEOUT_NANOS) {
                 throw new IOException("the kernel did not finish listing the interfaces");
             }
             return;
         }
-        if (lookAgain) {
-            lookAgain = false;
-            listAgain = true;
+        if (relistRequested) {
+            relistRequested = false;
+            relistNeeded = true;
         }
-        if (listAgain || now - listedAt > LIST_AGAIN_NANOS) {
-            pauseUntil(listedAt + LISTING_PAUSE_NANOS, now);
-            listAgain = false;
+        if (relistNeeded || now - listedAt > RELIST_INTERVAL_NANOS) {
+            pauseUntil(listedAt + MIN_LISTING_INTERVAL_NANOS, now);
+            relistNeeded = false;
             listedAt = System.nanoTime();
             table.beginListing();
             listing = Listing.LINKS;
@@ -190,19 +191,19 @@ public final class LinkMonitor implements AutoCloseable {
     }
 
     // Returns whether more data may be available.
-    private boolean take(NetlinkSocket open, int received) throws IOException {
-        if (received == NetlinkSocket.NOTHING) {
+    private boolean handle(NetlinkSocket open, int received) throws IOException {
+        if (received == NetlinkSocket.NO_DATA) {
             return false;
         }
-        if (received == NetlinkSocket.LOST) {
-            LOG.debug("the kernel had no room for a change of the interfaces; they are listed anew");
-            listAgain = true;
+        if (received == NetlinkSocket.OVERRUN) {
+            LOG.debug("netlink receive buffer overran; relisting the interfaces");
+            relistNeeded = true;
             return true;
         }
         Listing before = listing;
-        int malformed = RouteMessages.read(open.received(), this::take);
-        if (malformed > 0 && !complainedOfMalformed) {
-            complainedOfMalformed = true;
+        int malformed = RouteMessageDecoder.read(open.received(), this::handle);
+        if (malformed > 0 && !loggedMalformed) {
+            loggedMalformed = true;
             LOG.atWarn()
                     .addKeyValue("messages", malformed)
                     .log("ignoring unreadable netlink messages in the kernel's interface list");
@@ -213,22 +214,22 @@ public final class LinkMonitor implements AutoCloseable {
         return true;
     }
 
-    private void take(RouteMessage message) {
+    private void handle(RouteMessage message) {
         switch (message) {
             case RouteMessage.LinkState state -> table.put(state);
-            case RouteMessage.LinkGone gone -> table.removeLink(gone.index());
+            case RouteMessage.LinkRemoved gone -> table.removeLink(gone.index());
             case RouteMessage.AddressState state -> table.put(state);
-            case RouteMessage.AddressGone gone -> table.remove(gone);
-            case RouteMessage.DumpInterrupted interrupted -> listAgain |= interrupted.sequence() == sequence;
-            case RouteMessage.EndOfDump end -> ended(end.sequence());
-            case RouteMessage.Outcome outcome -> refused(outcome);
+            case RouteMessage.AddressRemoved gone -> table.remove(gone);
+            case RouteMessage.DumpInterrupted interrupted -> relistNeeded |= interrupted.sequence() == sequence;
+            case RouteMessage.EndOfDump end -> onDumpEnd(end.sequence());
+            case RouteMessage.Acknowledgement ack -> onAcknowledgement(ack);
             case RouteMessage.Neighbour _ -> {
                 // This socket does not request neighbors.
             }
         }
     }
 
-    private void ended(int dump) {
+    private void onDumpEnd(int dump) {
         if (dump != sequence || listing == Listing.NONE) {
             return;
         }
@@ -238,18 +239,18 @@ public final class LinkMonitor implements AutoCloseable {
         }
         listing = Listing.NONE;
         // An entry that the listing missed because of a concurrent change must not be treated as removed.
-        if (!listAgain || !listedOnce) {
+        if (!relistNeeded || !listedOnce) {
             table.endListing();
             listedOnce = true;
         }
     }
 
     // If the kernel rejects a listing, keep the known state and retry later.
-    private void refused(RouteMessage.Outcome outcome) {
-        if (outcome.errno() != 0 && outcome.sequence() == sequence && listing != Listing.NONE) {
-            LOG.debug("the kernel refused to list the interfaces: errno {}", outcome.errno());
+    private void onAcknowledgement(RouteMessage.Acknowledgement ack) {
+        if (ack.errno() != 0 && ack.sequence() == sequence && listing != Listing.NONE) {
+            LOG.debug("the kernel rejected the request to list the interfaces: errno {}", ack.errno());
             listing = Listing.NONE;
-            listAgain = true;
+            relistNeeded = true;
         }
     }
 
@@ -264,7 +265,7 @@ public final class LinkMonitor implements AutoCloseable {
         }
     }
 
-    private void failed(IOException e) {
+    private void onFailure(IOException e) {
         closeSocket();
         failures++;
         if (failures == 1) {

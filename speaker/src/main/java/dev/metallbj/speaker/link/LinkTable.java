@@ -2,7 +2,7 @@ package dev.metallbj.speaker.link;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressGone;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
 import java.util.ArrayList;
@@ -54,10 +54,10 @@ final class LinkTable {
                 : excludes.excludes(state.name());
         Row now = new Row(state, excluded, listing);
         links.put(state.index(), now);
-        changed |= matters(before, now);
+        changed |= isRelevant(before, now);
     }
 
-    private boolean matters(@Nullable Row before, Row now) {
+    private boolean isRelevant(@Nullable Row before, Row now) {
         boolean seen = !now.excluded || before != null && !before.excluded || addresses.containsKey(now.state.index());
         return seen && (before == null || !before.state.equals(now.state));
     }
@@ -74,24 +74,24 @@ final class LinkTable {
         Address before = addresses
                 .computeIfAbsent(state.index(), _ -> new HashMap<>())
                 .put(state.ip(), new Address(state, listing));
-        changed |= (before == null || !before.state.equals(state)) && matters(state);
+        changed |= (before == null || !before.state.equals(state)) && isRelevant(state);
     }
 
     /** Removes an address. */
-    void remove(AddressGone gone) {
-        Map<IpAddress, Address> there = addresses.getOrDefault(gone.index(), Map.of());
-        Address before = there.get(gone.ip());
+    void remove(AddressRemoved removed) {
+        Map<IpAddress, Address> byIp = addresses.getOrDefault(removed.index(), Map.of());
+        Address before = byIp.get(removed.ip());
         if (before != null) {
-            there.remove(gone.ip());
-            if (there.isEmpty()) {
-                addresses.remove(gone.index());
+            byIp.remove(removed.ip());
+            if (byIp.isEmpty()) {
+                addresses.remove(removed.index());
             }
-            changed |= matters(before.state);
+            changed |= isRelevant(before.state);
         }
     }
 
     // Ignore the link-local addresses of excluded interfaces: a node has hundreds of them, and they are never used.
-    private boolean matters(AddressState state) {
+    private boolean isRelevant(AddressState state) {
         Row row = links.get(state.index());
         return row == null || !row.excluded || !isLinkLocal(state.ip());
     }
@@ -103,15 +103,15 @@ final class LinkTable {
 
     /** Ends a full listing, and removes the entries that it did not include. */
     void endListing() {
-        List<Integer> gone = new ArrayList<>();
+        List<Integer> removed = new ArrayList<>();
         links.forEach((index, row) -> {
             if (row.listing != listing) {
-                gone.add(index);
+                removed.add(index);
             }
         });
-        gone.forEach(this::removeLink);
-        for (Map<IpAddress, Address> there : addresses.values()) {
-            changed |= there.values().removeIf(address -> address.listing != listing);
+        removed.forEach(this::removeLink);
+        for (Map<IpAddress, Address> byIp : addresses.values()) {
+            changed |= byIp.values().removeIf(address -> address.listing != listing);
         }
         addresses.values().removeIf(Map::isEmpty);
     }
@@ -132,18 +132,18 @@ final class LinkTable {
         }
         Map<IpAddress, String> local = new HashMap<>();
         List<LocalAddress> list = new ArrayList<>();
-        addresses.forEach((index, there) -> {
+        addresses.forEach((index, byIp) -> {
             Row row = links.get(index);
             if (row != null) {
-                collect(row.state, there, local, list);
+                collect(row.state, byIp, local, list);
             }
         });
         return new NodeNetwork(new Links(all, local), list);
     }
 
     private static void collect(
-            LinkState link, Map<IpAddress, Address> there, Map<IpAddress, String> local, List<LocalAddress> list) {
-        for (Address address : there.values()) {
+            LinkState link, Map<IpAddress, Address> byIp, Map<IpAddress, String> local, List<LocalAddress> list) {
+        for (Address address : byIp.values()) {
             AddressState state = address.state;
             if (!isLinkLocal(state.ip()) && !state.isDuplicate()) {
                 local.putIfAbsent(state.ip(), link.name());
@@ -171,8 +171,9 @@ final class LinkTable {
         Set<Cidr> networks = new HashSet<>();
         for (Address address : addresses.getOrDefault(index, Map.of()).values()) {
             AddressState state = address.state;
-            boolean isAlone = state.prefixLength() >= 8 * state.ip().family().byteLength();
-            if (!isLinkLocal(state.ip()) && !state.isDuplicate() && !isAlone) {
+            boolean isHostAddress =
+                    state.prefixLength() >= 8 * state.ip().family().byteLength();
+            if (!isLinkLocal(state.ip()) && !state.isDuplicate() && !isHostAddress) {
                 networks.add(Cidr.containing(state.ip(), state.prefixLength()));
             }
         }

@@ -2,7 +2,7 @@ package dev.metallbj.speaker.link;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessages;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessageDecoder;
 import dev.metallbj.speaker.link.rtnetlink.RouteRequest;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.io.IOException;
@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  */
 public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress>>> {
     private static final int SEQUENCE = 1;
-    private static final Duration PATIENCE = Duration.ofMillis(100);
-    private static final int ROOM_BYTES = 64 * 1024;
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofMillis(100);
+    private static final int RECEIVE_BUFFER_BYTES = 64 * 1024;
 
     private final Map<MacAddress, List<IpAddress>> found = new HashMap<>();
     private boolean ended;
@@ -30,12 +30,13 @@ public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress
     public Map<MacAddress, List<IpAddress>> get() {
         found.clear();
         ended = false;
-        try (NetlinkSocket socket = NetlinkSocket.open(NetlinkSocket.ANSWERS_ONLY, PATIENCE, ROOM_BYTES)) {
+        try (NetlinkSocket socket =
+                NetlinkSocket.open(NetlinkSocket.NO_GROUPS, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES)) {
             boolean more = socket.send(RouteRequest.neighbours(SEQUENCE));
             while (more && !ended) {
                 more = socket.receive(true) > 0;
                 if (more) {
-                    RouteMessages.read(socket.received(), this::take);
+                    RouteMessageDecoder.read(socket.received(), this::handle);
                 }
             }
         } catch (IOException _) {
@@ -44,11 +45,11 @@ public final class Neighbours implements Supplier<Map<MacAddress, List<IpAddress
         return Map.copyOf(found);
     }
 
-    private void take(RouteMessage message) {
+    private void handle(RouteMessage message) {
         switch (message) {
             case RouteMessage.Neighbour one ->
                 found.computeIfAbsent(one.mac(), _ -> new ArrayList<>()).add(one.ip());
-            case RouteMessage.EndOfDump _, RouteMessage.Outcome _ -> ended = true;
+            case RouteMessage.EndOfDump _, RouteMessage.Acknowledgement _ -> ended = true;
             default -> {
                 // No other message type was requested.
             }

@@ -16,13 +16,13 @@ final class NetlinkSocket implements AutoCloseable {
     static final int LINKS_AND_ADDRESSES = 0x1 | 0x10 | 0x100;
 
     /** No multicast groups, so the socket receives only responses. */
-    static final int ANSWERS_ONLY = 0;
+    static final int NO_GROUPS = 0;
 
     /** Returned by {@link #receive} if no data arrived in time. */
-    static final int NOTHING = 0;
+    static final int NO_DATA = 0;
 
     /** Returned by {@link #receive} if the receive buffer overran and messages were lost. */
-    static final int LOST = -1;
+    static final int OVERRUN = -1;
 
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x8_0000;
@@ -33,22 +33,22 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int SO_RCVBUFFORCE = 33;
     private static final int MSG_DONTWAIT = 0x40;
     private static final int ADDRESS_LENGTH = 12;
-    private static final int PORT_AT = 4;
-    private static final int GROUPS_AT = 8;
+    private static final int PORT_OFFSET = 4;
+    private static final int GROUPS_OFFSET = 8;
 
     /** The maximum size of one read. A notification has a few hundred bytes. */
     private static final int BUFFER_BYTES = 16 * 1024;
 
-    private final ByteBuffer buffer = memory(BUFFER_BYTES);
-    private final ByteBuffer sender = memory(ADDRESS_LENGTH);
-    private final ByteBuffer senderLength = memory(Integer.BYTES);
+    private final ByteBuffer buffer = allocate(BUFFER_BYTES);
+    private final ByteBuffer sender = allocate(ADDRESS_LENGTH);
+    private final ByteBuffer senderLength = allocate(Integer.BYTES);
     // The file descriptor, or -1 if closed. Guarded by this, because a closed descriptor may be reused immediately.
     private int fd;
 
-    private NetlinkSocket(int groups, Duration patience, int roomBytes) throws IOException {
+    private NetlinkSocket(int groups, Duration timeout, int receiveBufferBytes) throws IOException {
         fd = SystemCalls.check("socket(AF_NETLINK)", SystemCalls.socket(AF_NETLINK, SOCK_RAW_CLOEXEC, NETLINK_ROUTE));
         try {
-            setUp(groups, patience, roomBytes);
+            setUp(groups, timeout, receiveBufferBytes);
         } catch (IOException e) {
             close();
             throw e;
@@ -58,31 +58,31 @@ final class NetlinkSocket implements AutoCloseable {
     /**
      * Opens a socket.
      *
-     * @param groups {@link #LINKS_AND_ADDRESSES} or {@link #ANSWERS_ONLY}
-     * @param patience how long {@link #receive} waits
-     * @param roomBytes the requested size of the receive buffer, which the kernel may cap
+     * @param groups {@link #LINKS_AND_ADDRESSES} or {@link #NO_GROUPS}
+     * @param timeout how long {@link #receive} waits
+     * @param receiveBufferBytes the requested size of the receive buffer, which the kernel may cap
      * @throws IOException if a system call fails; the message contains the call and the errno
      */
-    static NetlinkSocket open(int groups, Duration patience, int roomBytes) throws IOException {
-        return new NetlinkSocket(groups, patience, roomBytes);
+    static NetlinkSocket open(int groups, Duration timeout, int receiveBufferBytes) throws IOException {
+        return new NetlinkSocket(groups, timeout, receiveBufferBytes);
     }
 
-    private void setUp(int groups, Duration patience, int roomBytes) throws IOException {
-        ByteBuffer room = memory(Integer.BYTES).putInt(0, roomBytes);
-        if (set(SO_RCVBUFFORCE, room) < 0) { // needs CAP_NET_ADMIN
-            SystemCalls.check("setsockopt(SO_RCVBUF)", set(SO_RCVBUF, room));
+    private void setUp(int groups, Duration timeout, int receiveBufferBytes) throws IOException {
+        ByteBuffer bufferSize = allocate(Integer.BYTES).putInt(0, receiveBufferBytes);
+        if (setOption(SO_RCVBUFFORCE, bufferSize) < 0) { // needs CAP_NET_ADMIN
+            SystemCalls.check("setsockopt(SO_RCVBUF)", setOption(SO_RCVBUF, bufferSize));
         }
-        ByteBuffer time = memory(2 * Long.BYTES) // struct timeval
-                .putLong(0, patience.toSeconds())
-                .putLong(Long.BYTES, patience.toNanosPart() / 1_000);
-        SystemCalls.check("setsockopt(SO_RCVTIMEO)", set(SO_RCVTIMEO, time));
-        ByteBuffer address = memory(ADDRESS_LENGTH) // struct sockaddr_nl
+        ByteBuffer time = allocate(2 * Long.BYTES) // struct timeval
+                .putLong(0, timeout.toSeconds())
+                .putLong(Long.BYTES, timeout.toNanosPart() / 1_000);
+        SystemCalls.check("setsockopt(SO_RCVTIMEO)", setOption(SO_RCVTIMEO, time));
+        ByteBuffer address = allocate(ADDRESS_LENGTH) // struct sockaddr_nl
                 .putShort(0, (short) AF_NETLINK)
-                .putInt(GROUPS_AT, groups);
+                .putInt(GROUPS_OFFSET, groups);
         SystemCalls.check("bind(AF_NETLINK)", SystemCalls.bind(fd, address, ADDRESS_LENGTH));
     }
 
-    private int set(int option, ByteBuffer value) {
+    private int setOption(int option, ByteBuffer value) {
         return SystemCalls.setsockopt(fd, SOL_SOCKET, option, value, value.capacity());
     }
 
@@ -102,7 +102,7 @@ final class NetlinkSocket implements AutoCloseable {
      * Reads the kernel's messages into {@link #received}.
      *
      * @param wait whether to block if no data is available
-     * @return the number of bytes, {@link #NOTHING} or {@link #LOST}
+     * @return the number of bytes, {@link #NO_DATA} or {@link #OVERRUN}
      * @throws IOException if the socket is no longer usable
      */
     int receive(boolean wait) throws IOException {
@@ -111,7 +111,7 @@ final class NetlinkSocket implements AutoCloseable {
             senderLength.putInt(0, ADDRESS_LENGTH);
             int length =
                     (int) SystemCalls.recvfrom(fd, buffer, BUFFER_BYTES, wait ? 0 : MSG_DONTWAIT, sender, senderLength);
-            if (length > 0 && sender.getInt(PORT_AT) != 0) {
+            if (length > 0 && sender.getInt(PORT_OFFSET) != 0) {
                 continue; // sent by another process, not by the kernel
             }
             if (length >= 0) {
@@ -122,10 +122,10 @@ final class NetlinkSocket implements AutoCloseable {
             switch (error) {
                 case SystemCalls.EINTR -> {}
                 case SystemCalls.EAGAIN -> {
-                    return NOTHING;
+                    return NO_DATA;
                 }
                 case SystemCalls.ENOBUFS -> {
-                    return LOST;
+                    return OVERRUN;
                 }
                 default -> throw new IOException("recvfrom(AF_NETLINK): errno " + error);
             }
@@ -137,7 +137,7 @@ final class NetlinkSocket implements AutoCloseable {
         return buffer;
     }
 
-    private static ByteBuffer memory(int bytes) {
+    private static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
     }
 

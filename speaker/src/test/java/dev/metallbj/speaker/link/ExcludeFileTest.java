@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ExcludeFileTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     private final List<String> problems = new ArrayList<>();
 
@@ -30,7 +30,7 @@ class ExcludeFileTest {
 
     @Test
     void aMissingFileMeansTheDefaultListAndIsNoProblem() {
-        InterfaceExcludes excludes = ExcludeFile.read(folder.resolve("none.yaml"), problems::add);
+        InterfaceExcludes excludes = ExcludeFile.read(directory.resolve("none.yaml"), problems::add);
         assertTrue(excludes.excludes("docker0"));
         assertTrue(excludes.excludes("lo"));
         assertFalse(excludes.excludes("lo1"));
@@ -49,7 +49,7 @@ class ExcludeFileTest {
     }
 
     @Test
-    void whatIsNotSuchAFileMeansTheDefaultList() throws IOException {
+    void aMalformedFileFallsBackToTheDefaultList() throws IOException {
         for (String text : List.of("", "[1, 2]", "announcedInterfacesToExclude: veth", "a: b: c", "{")) {
             problems.clear();
             assertTrue(read(text).excludes("veth1"), text);
@@ -58,7 +58,7 @@ class ExcludeFileTest {
     }
 
     private InterfaceExcludes read(String yaml) throws IOException {
-        Path file = Files.writeString(folder.resolve("excludel2.yaml"), yaml);
+        Path file = Files.writeString(directory.resolve("excludel2.yaml"), yaml);
         return ExcludeFile.read(file, problems::add);
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressGone;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
 import dev.metallbj.speaker.packet.MacAddress;
@@ -27,7 +27,7 @@ class LinkTableTest {
     private final LinkTable table = new LinkTable(InterfaceExcludes.defaults());
 
     @Test
-    void usesOnlyWhatIsUpBroadcastFreeAndEthernet() {
+    void usesOnlyUnenslavedEthernetInterfacesThatAreUp() {
         table.put(state(1, "eth0", UP_BROADCAST, ETHER, OPER_UP, 0));
         table.put(state(2, "tap0", UP_BROADCAST, ETHER, 0, 0));
         table.put(state(3, "dormant0", UP_BROADCAST, ETHER, 5, 0));
@@ -47,7 +47,7 @@ class LinkTableTest {
     }
 
     @Test
-    void anInterfaceWithoutAnEthernetSizedAddressIsNone() {
+    void omitsAnInterfaceWithoutASixByteAddress() {
         table.put(new LinkState(5, "ib0", 32, UP_BROADCAST, Optional.empty(), OPER_UP, true, 0, 0));
         assertEquals(List.of(), table.snapshot().links().all());
     }
@@ -68,11 +68,11 @@ class LinkTableTest {
     }
 
     @Test
-    void theSameIndexMayComeBackUnderAnotherName() {
+    void anIndexCanBeReusedWithAnotherName() {
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
         table.removeLink(7);
-        assertEquals(NodeNetwork.NONE, table.snapshot(), "its addresses go with it");
+        assertEquals(NodeNetwork.NONE, table.snapshot(), "its addresses are removed too");
         table.put(eth(7, "veth0"));
         assertEquals(List.of(), table.snapshot().links().all());
         table.put(eth(7, "eth1"));
@@ -80,7 +80,7 @@ class LinkTableTest {
     }
 
     @Test
-    void theLinkLocalAddressIsThereWhenItMayBeUsed() {
+    void reportsALinkLocalAddressOnlyWhenItIsUsable() {
         table.put(eth(7, "eth0"));
         table.put(address(7, "fe80::7", TENTATIVE));
         assertEquals(Optional.empty(), linkLocal());
@@ -91,14 +91,14 @@ class LinkTableTest {
         assertTrue(table.takeChanged());
         assertEquals(Optional.of(IpAddress.parse("fe80::7")), linkLocal());
         table.put(address(7, "fe80::3", 0));
-        assertEquals(Optional.of(IpAddress.parse("fe80::3")), linkLocal(), "always the same of several");
-        table.remove(new AddressGone(7, IpAddress.parse("fe80::3"), 64));
-        table.remove(new AddressGone(7, IpAddress.parse("fe80::7"), 64));
+        assertEquals(Optional.of(IpAddress.parse("fe80::3")), linkLocal(), "the lowest address is chosen");
+        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::3"), 64));
+        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::7"), 64));
         assertEquals(Optional.empty(), linkLocal());
     }
 
     @Test
-    void localAddressesAreThoseOfExcludedInterfacesToo() {
+    void localAddressesIncludeExcludedInterfaces() {
         table.put(new LinkState(1, "lo", 772, 0x9, Optional.of(MacAddress.ZERO), 0, true, 0, 0));
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
@@ -115,7 +115,7 @@ class LinkTableTest {
     }
 
     @Test
-    void ofTwoInterfacesWithOneAddressTheFirstIsNamed() {
+    void anAddressOnTwoInterfacesResolvesToTheLowerIndex() {
         table.put(eth(9, "eth1"));
         table.put(eth(7, "eth0"));
         table.put(address(9, "192.0.2.1", 0));
@@ -125,11 +125,11 @@ class LinkTableTest {
     }
 
     @Test
-    void excludedInterfacesAreNoChange() {
+    void ignoresChangesOfExcludedInterfaces() {
         table.put(eth(7, "eth0"));
         assertTrue(table.takeChanged());
         table.put(eth(7, "eth0"));
-        assertFalse(table.takeChanged(), "told again");
+        assertFalse(table.takeChanged(), "an identical update is not a change");
         for (int i = 10; i < 1_010; i++) {
             table.put(eth(i, "veth" + i));
             table.put(state(i, "veth" + i, UP_BROADCAST, ETHER, OPER_UP, 9));
@@ -138,13 +138,13 @@ class LinkTableTest {
         }
         assertFalse(table.takeChanged());
         table.put(eth(10, "eth10"));
-        assertTrue(table.takeChanged(), "renamed to what is not excluded");
+        assertTrue(table.takeChanged(), "renamed to a name that is not excluded");
         table.put(eth(10, "veth10"));
-        assertTrue(table.takeChanged(), "and back");
+        assertTrue(table.takeChanged(), "renamed to an excluded name");
     }
 
     @Test
-    void whatIsNotListedAgainIsGone() {
+    void aListingRemovesTheEntriesThatItOmits() {
         table.put(eth(7, "eth0"));
         table.put(eth(8, "eth1"));
         table.put(address(7, "198.51.100.7", 0));
@@ -168,7 +168,7 @@ class LinkTableTest {
         table.put(eth(9, "eth2"));
         table.put(address(7, "198.51.100.7", 0));
         table.endListing();
-        assertFalse(table.takeChanged(), "nothing new");
+        assertFalse(table.takeChanged(), "an identical listing is not a change");
     }
 
     private Optional<IpAddress> linkLocal() {

@@ -50,7 +50,7 @@ public sealed interface RouteMessage {
     }
 
     /** An interface was removed or moved to another network namespace (RTM_DELLINK, except for bridge port events). */
-    record LinkGone(int index) implements RouteMessage {}
+    record LinkRemoved(int index) implements RouteMessage {}
 
     /**
      * An address of an interface (RTM_NEWADDR).
@@ -75,7 +75,7 @@ public sealed interface RouteMessage {
     }
 
     /** An address was removed from an interface (RTM_DELADDR). */
-    record AddressGone(int index, IpAddress ip, int prefixLength) implements RouteMessage {}
+    record AddressRemoved(int index, IpAddress ip, int prefixLength) implements RouteMessage {}
 
     /** A neighbor table entry that has a MAC address (RTM_NEWNEIGH). */
     record Neighbour(int index, IpAddress ip, MacAddress mac) implements RouteMessage {}
@@ -91,5 +91,5 @@ public sealed interface RouteMessage {
      *
      * @param errno 0 on success, otherwise the positive error number
      */
-    record Outcome(int sequence, int errno) implements RouteMessage {}
+    record Acknowledgement(int sequence, int errno) implements RouteMessage {}
 }

@@ -18,8 +18,9 @@ public final class RouteRequest {
     private static final int IFLA_EXT_MASK = 29;
     private static final int RTEXT_FILTER_SKIP_STATS = 1 << 3;
 
-    private static final int WITHOUT_STATISTICS_LENGTH = Attributes.HEADER_LENGTH + Integer.BYTES;
-    private static final int LINK_ATTRIBUTES = RouteMessages.HEADER_LENGTH + RouteMessages.LINK_LENGTH;
+    private static final int SKIP_STATISTICS_LENGTH = AttributeReader.HEADER_LENGTH + Integer.BYTES;
+    private static final int LINK_ATTRIBUTES_OFFSET =
+            RouteMessageDecoder.HEADER_LENGTH + RouteMessageDecoder.LINK_LENGTH;
 
     private RouteRequest() {}
 
@@ -29,46 +30,46 @@ public final class RouteRequest {
                 RTM_GETLINK,
                 NLM_F_REQUEST | NLM_F_DUMP,
                 sequence,
-                RouteMessages.LINK_LENGTH + WITHOUT_STATISTICS_LENGTH);
-        withoutStatistics(request);
+                RouteMessageDecoder.LINK_LENGTH + SKIP_STATISTICS_LENGTH);
+        skipStatistics(request);
         return request;
     }
 
     /** Requests one interface. The response is its state, or the error {@code ENODEV} (19). */
     public static byte[] link(int sequence, String name) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
-        int attribute = Attributes.HEADER_LENGTH + text.length + 1;
+        int attribute = AttributeReader.HEADER_LENGTH + text.length + 1;
         byte[] request = begin(
                 RTM_GETLINK,
                 NLM_F_REQUEST,
                 sequence,
-                RouteMessages.LINK_LENGTH + WITHOUT_STATISTICS_LENGTH + RouteMessages.align(attribute));
-        withoutStatistics(request);
+                RouteMessageDecoder.LINK_LENGTH + SKIP_STATISTICS_LENGTH + RouteMessageDecoder.align(attribute));
+        skipStatistics(request);
         order(request)
-                .position(LINK_ATTRIBUTES + WITHOUT_STATISTICS_LENGTH)
+                .position(LINK_ATTRIBUTES_OFFSET + SKIP_STATISTICS_LENGTH)
                 .putShort((short) attribute)
-                .putShort((short) RouteMessages.IFLA_IFNAME)
+                .putShort((short) RouteMessageDecoder.IFLA_IFNAME)
                 .put(text);
         return request;
     }
 
     /** Requests all addresses of both families. */
     public static byte[] addresses(int sequence) {
-        return begin(RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessages.ADDRESS_LENGTH);
+        return begin(RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessageDecoder.ADDRESS_LENGTH);
     }
 
     /** Requests the neighbor tables of both families. */
     public static byte[] neighbours(int sequence) {
-        return begin(RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessages.NEIGHBOUR_LENGTH);
+        return begin(RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessageDecoder.NEIGHBOUR_LENGTH);
     }
 
     /** Requests only an acknowledgement, which wakes the thread that is blocked on the same socket. */
-    public static byte[] nothing(int sequence) {
+    public static byte[] noop(int sequence) {
         return begin(NLMSG_NOOP, NLM_F_REQUEST | NLM_F_ACK, sequence, 0);
     }
 
     private static byte[] begin(int type, int flags, int sequence, int bodyLength) {
-        byte[] request = new byte[RouteMessages.HEADER_LENGTH + bodyLength];
+        byte[] request = new byte[RouteMessageDecoder.HEADER_LENGTH + bodyLength];
         order(request)
                 .putInt(request.length)
                 .putShort((short) type)
@@ -77,10 +78,10 @@ public final class RouteRequest {
         return request;
     }
 
-    private static void withoutStatistics(byte[] request) {
+    private static void skipStatistics(byte[] request) {
         order(request)
-                .position(LINK_ATTRIBUTES)
-                .putShort((short) WITHOUT_STATISTICS_LENGTH)
+                .position(LINK_ATTRIBUTES_OFFSET)
+                .putShort((short) SKIP_STATISTICS_LENGTH)
                 .putShort((short) IFLA_EXT_MASK)
                 .putInt(RTEXT_FILTER_SKIP_STATS);
     }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
  */
 final class FieldReader {
     private static final ValueType<Duration> DURATION = ValueType.duration();
-    private static final Duration SHORTEST = Duration.ofMillis(1);
-    private static final Duration LONGEST = Duration.ofHours(24);
-    private static final int SHOWN = 60;
+    private static final Duration MIN_DURATION = Duration.ofMillis(1);
+    private static final Duration MAX_DURATION = Duration.ofHours(24);
+    private static final int MAX_VALUE_LENGTH = 60;
 
     private final Map<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Consumer<String> problems;
@@ -37,10 +37,10 @@ final class FieldReader {
         }
         Optional<Duration> value = field.filter(JsonNode::isTextual).flatMap(text -> parse(text.textValue()));
         if (value.isEmpty()
-                || value.get().compareTo(SHORTEST) < 0
-                || value.get().compareTo(LONGEST) > 0) {
+                || value.get().compareTo(MIN_DURATION) < 0
+                || value.get().compareTo(MAX_DURATION) > 0) {
             String form = "a duration such as \"200ms\", \"5s\" or \"1m30s\", from \"1ms\" to \"24h\"";
-            refuse(name, field.get(), form, print(fallback));
+            reject(name, field.get(), form, print(fallback));
             return fallback;
         }
         return value.get();
@@ -53,12 +53,12 @@ final class FieldReader {
             return fallback;
         }
         JsonNode value = field.get();
-        boolean isInside = value.isIntegralNumber()
+        boolean inRange = value.isIntegralNumber()
                 && value.canConvertToInt()
                 && value.intValue() >= min
                 && value.intValue() <= max;
-        if (!isInside) {
-            refuse(name, value, "an integer from " + min + " to " + max, String.valueOf(fallback));
+        if (!inRange) {
+            reject(name, value, "an integer from " + min + " to " + max, String.valueOf(fallback));
             return fallback;
         }
         return value.intValue();
@@ -70,7 +70,7 @@ final class FieldReader {
             return fallback;
         }
         if (!field.get().isBoolean()) {
-            refuse(name, field.get(), "true or false", String.valueOf(fallback));
+            reject(name, field.get(), "true or false", String.valueOf(fallback));
             return fallback;
         }
         return field.get().booleanValue();
@@ -83,15 +83,15 @@ final class FieldReader {
         }
         Optional<Profile> value = Profile.named(field.get().asText());
         if (value.isEmpty()) {
-            refuse(name, field.get(), "one of " + Profile.names(), fallback.toString());
+            reject(name, field.get(), "one of " + Profile.names(), fallback.toString());
         }
         return value.orElse(fallback);
     }
 
     /** Reports all fields that were not read as unknown. */
-    void finish() {
+    void reportUnknownFields() {
         fields.forEach((name, value) -> problems.accept(
-                shortened(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
+                truncate(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
     }
 
     /** Formats a duration in the syntax of the file. */
@@ -103,20 +103,20 @@ final class FieldReader {
         return Optional.ofNullable(fields.remove(name)).filter(value -> !value.isNull());
     }
 
-    private void refuse(String name, JsonNode value, String wanted, String fallback) {
-        problems.accept(name + ": " + shortened(value.toString()) + " is not valid; it must be " + wanted
+    private void reject(String name, JsonNode value, String expected, String fallback) {
+        problems.accept(name + ": " + truncate(value.toString()) + " is not valid; it must be " + expected
                 + ". The default " + fallback + " is used");
     }
 
     private static Optional<Duration> parse(String text) {
         try {
             return Optional.of(DURATION.reader().apply(text));
-        } catch (IllegalArgumentException | ArithmeticException notOne) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty();
         }
     }
 
-    private static String shortened(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+    private static String truncate(String text) {
+        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 }

@@ -35,14 +35,14 @@ public record GossipSettings(
      *
      * @param file usually {@link #DEFAULT_FILE}; it need not exist
      * @param wan {@code --ml-wan-config}: the profile is {@code wan} unless the file sets one
-     * @param secretFolder {@code --ml-secret-key-path}; if empty, gossip is not encrypted
+     * @param secretDirectory {@code --ml-secret-key-path}; if empty, gossip is not encrypted
      * @param problems receives one message for each error, with the file, field, value and expected value. The field
      *     keeps its default. If the file is not a JSON object, all fields do.
      * @throws StartupException if the configured secret cannot be read, because unencrypted gossip would be worse
      */
-    public static GossipSettings read(Path file, boolean wan, String secretFolder, Consumer<String> problems)
+    public static GossipSettings read(Path file, boolean wan, String secretDirectory, Consumer<String> problems)
             throws StartupException {
-        Optional<GossipKey> key = SecretFolder.key(secretFolder);
+        Optional<GossipKey> key = SecretDirectory.key(secretDirectory);
         return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, key, problems);
     }
 
@@ -60,7 +60,7 @@ public record GossipSettings(
     }
 
     /** Returns the path of the secret file in its directory. */
-    public static Path secretFile(String secretFolder) {
-        return Path.of(secretFolder, SecretFolder.FILE);
+    public static Path secretFile(String secretDirectory) {
+        return Path.of(secretDirectory, SecretDirectory.FILE);
     }
 }

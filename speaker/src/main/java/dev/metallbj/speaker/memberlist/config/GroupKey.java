@@ -25,12 +25,12 @@ public final class GroupKey {
     static byte[] bytes(byte[] secret) {
         byte[] key = Arrays.copyOf(secret, LENGTH);
         if (secret.length < LENGTH) {
-            System.arraycopy(sha256OfNothing(), 0, key, secret.length, LENGTH - secret.length);
+            System.arraycopy(sha256OfEmptyInput(), 0, key, secret.length, LENGTH - secret.length);
         }
         return key;
     }
 
-    private static byte[] sha256OfNothing() {
+    private static byte[] sha256OfEmptyInput() {
         try {
             return MessageDigest.getInstance("SHA-256").digest();
         } catch (NoSuchAlgorithmException e) {

@@ -26,14 +26,14 @@ final class ParameterFile {
     private static final long MAX_BYTES = 1 << 20;
 
     // memberlist enables compression in all of its profiles, and so does metallb-java.
-    private static final boolean COMPRESSION = true;
+    private static final boolean DEFAULT_COMPRESSION = true;
 
-    private static final int MANY = 100;
-    private static final int LONGEST_QUEUE = 65_536;
+    private static final int MAX_COUNT = 100;
+    private static final int MAX_QUEUE_DEPTH = 65_536;
 
     // A packet must hold an alive message with full metadata, and fit in a UDP datagram.
-    private static final int SMALLEST_PACKET = 700;
-    private static final int LARGEST_PACKET = 65_507;
+    private static final int MIN_PACKET_BYTES = 700;
+    private static final int MAX_PACKET_BYTES = 65_507;
 
     private final Optional<GossipKey> key;
     private final Consumer<String> problems;
@@ -46,61 +46,61 @@ final class ParameterFile {
     /** See {@link GossipSettings#read}. */
     static GossipSettings read(Path file, Profile profile, Optional<GossipKey> key, Consumer<String> problems) {
         ParameterFile reader = new ParameterFile(key, problem -> problems.accept(file + ": " + problem));
-        JsonNode object = reader.object(file, profile);
-        return reader.settings(new FieldReader(object, reader.problems), profile);
+        JsonNode object = reader.readObject(file, profile);
+        return reader.readSettings(new FieldReader(object, reader.problems), profile);
     }
 
     /** Returns the file's content, or an empty object if the file is missing or invalid. */
-    private JsonNode object(Path file, Profile profile) {
+    private JsonNode readObject(Path file, Profile profile) {
         JsonMapper mapper = JsonMapper.builder()
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .build();
-        String wanted = "it must be a JSON object such as {\"ProbeInterval\": \"200ms\"}. The defaults of the profile "
+        String hint = "it must be a JSON object such as {\"ProbeInterval\": \"200ms\"}. The defaults of the profile "
                 + profile + " are used";
         try {
             if (Files.size(file) > MAX_BYTES) {
-                problems.accept("is larger than " + MAX_BYTES + " bytes; " + wanted);
+                problems.accept("is larger than " + MAX_BYTES + " bytes; " + hint);
                 return mapper.createObjectNode();
             }
             JsonNode document = mapper.readTree(Files.readAllBytes(file));
             if (document.isObject()) {
                 return document;
             }
-            problems.accept("is not a JSON object; " + wanted);
-        } catch (NoSuchFileException none) {
+            problems.accept("is not a JSON object; " + hint);
+        } catch (NoSuchFileException _) {
             return mapper.createObjectNode();
-        } catch (JsonProcessingException malformed) {
-            problems.accept("is not valid JSON (" + firstLine(malformed) + "); " + wanted);
-        } catch (IOException unreadable) {
-            problems.accept("cannot be read (" + unreadable + "); " + wanted);
+        } catch (JsonProcessingException e) {
+            problems.accept("is not valid JSON (" + firstLine(e) + "); " + hint);
+        } catch (IOException e) {
+            problems.accept("cannot be read (" + e + "); " + hint);
         }
         return mapper.createObjectNode();
     }
 
     // The other lines contain only parser internals. A document that is nested too deeply has no location.
-    private static String firstLine(JsonProcessingException malformed) {
-        JsonLocation place = malformed.getLocation();
+    private static String firstLine(JsonProcessingException e) {
+        JsonLocation place = e.getLocation();
         String where = place == null ? "" : "line " + place.getLineNr() + ": ";
-        return where + malformed.getOriginalMessage().lines().findFirst().orElse("unreadable");
+        return where + e.getOriginalMessage().lines().findFirst().orElse("unreadable");
     }
 
-    private GossipSettings settings(FieldReader fields, Profile given) {
+    private GossipSettings readSettings(FieldReader fields, Profile given) {
         Profile profile = fields.profile("Profile", given);
-        Parameters parameters = parameters(fields, profile.parameters());
+        Parameters parameters = readParameters(fields, profile.parameters());
         Encryption encryption = new Encryption(
                 key, fields.bool("GossipVerifyIncoming", true), fields.bool("GossipVerifyOutgoing", true));
         GossipSettings settings = new GossipSettings(
                 profile.toString(),
                 parameters,
                 encryption,
-                fields.bool("EnableCompression", COMPRESSION),
-                fields.integer("HandoffQueueDepth", AgentSettings.HANDOFF_QUEUE_DEPTH, 1, LONGEST_QUEUE),
+                fields.bool("EnableCompression", DEFAULT_COMPRESSION),
+                fields.integer("HandoffQueueDepth", AgentSettings.HANDOFF_QUEUE_DEPTH, 1, MAX_QUEUE_DEPTH),
                 fields.duration("QueueCheckInterval", AgentSettings.QUEUE_CHECK_INTERVAL));
-        fields.finish();
+        fields.reportUnknownFields();
         return settings;
     }
 
-    private Parameters parameters(FieldReader fields, Parameters fallback) {
+    private Parameters readParameters(FieldReader fields, Parameters fallback) {
         Duration probeTimeout = fields.duration("ProbeTimeout", fallback.probeTimeout());
         Duration probeInterval = fields.duration("ProbeInterval", fallback.probeInterval());
         if (probeTimeout.compareTo(probeInterval) > 0) {
@@ -113,19 +113,19 @@ final class ParameterFile {
         }
         return new Parameters(
                 fields.duration("TCPTimeout", fallback.tcpTimeout()),
-                fields.integer("IndirectChecks", fallback.indirectChecks(), 0, MANY),
-                fields.integer("RetransmitMult", fallback.retransmitMult(), 1, MANY),
-                fields.integer("SuspicionMult", fallback.suspicionMult(), 1, MANY),
-                fields.integer("SuspicionMaxTimeoutMult", fallback.suspicionMaxTimeoutMult(), 1, MANY),
+                fields.integer("IndirectChecks", fallback.indirectChecks(), 0, MAX_COUNT),
+                fields.integer("RetransmitMult", fallback.retransmitMult(), 1, MAX_COUNT),
+                fields.integer("SuspicionMult", fallback.suspicionMult(), 1, MAX_COUNT),
+                fields.integer("SuspicionMaxTimeoutMult", fallback.suspicionMaxTimeoutMult(), 1, MAX_COUNT),
                 fields.duration("PushPullInterval", fallback.pushPullInterval()),
                 probeTimeout,
                 probeInterval,
                 fields.bool("DisableTcpPings", fallback.disableTcpPings()),
-                fields.integer("AwarenessMaxMultiplier", fallback.awarenessMaxMultiplier(), 1, MANY),
-                fields.integer("GossipNodes", fallback.gossipNodes(), 1, MANY),
+                fields.integer("AwarenessMaxMultiplier", fallback.awarenessMaxMultiplier(), 1, MAX_COUNT),
+                fields.integer("GossipNodes", fallback.gossipNodes(), 1, MAX_COUNT),
                 fields.duration("GossipInterval", fallback.gossipInterval()),
                 fields.duration("GossipToTheDeadTime", fallback.gossipToTheDeadTime()),
-                fields.integer("UDPBufferSize", fallback.udpBufferSize(), SMALLEST_PACKET, LARGEST_PACKET),
+                fields.integer("UDPBufferSize", fallback.udpBufferSize(), MIN_PACKET_BYTES, MAX_PACKET_BYTES),
                 fallback.adoptVersions());
     }
 }

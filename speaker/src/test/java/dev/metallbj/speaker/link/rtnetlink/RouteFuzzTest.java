@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.link.rtnetlink;
 
-import static dev.metallbj.speaker.link.rtnetlink.Wire.attribute;
-import static dev.metallbj.speaker.link.rtnetlink.Wire.message;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.attribute;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,7 +35,7 @@ class RouteFuzzTest {
             message(2, 0, 1, "edffffff"));
 
     @Test
-    void mutatedBuffers() {
+    void decodesMutatedBuffersWithinBounds() {
         long seed = Long.getLong("fuzz.seed", 20_250_614L);
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {
@@ -44,8 +44,8 @@ class RouteFuzzTest {
             byte[] surrounded = new byte[bytes.length + 32];
             Arrays.fill(surrounded, (byte) 0x41);
             System.arraycopy(bytes, 0, surrounded, 16, bytes.length);
-            ByteBuffer alone = Wire.buffer(bytes);
-            ByteBuffer window = Wire.buffer(surrounded).position(16).limit(16 + bytes.length);
+            ByteBuffer alone = NetlinkFixtures.buffer(bytes);
+            ByteBuffer window = NetlinkFixtures.buffer(surrounded).position(16).limit(16 + bytes.length);
             StringBuilder first = new StringBuilder();
             StringBuilder second = new StringBuilder();
             int malformed = read(alone, first, seed, round, bytes);
@@ -57,7 +57,7 @@ class RouteFuzzTest {
 
     private static int read(ByteBuffer buffer, StringBuilder text, long seed, int round, byte[] bytes) {
         try {
-            return RouteMessages.read(buffer, text::append);
+            return RouteMessageDecoder.read(buffer, text::append);
         } catch (RuntimeException e) {
             throw new AssertionError(describe(seed, bytes) + " round " + round, e);
         }
@@ -68,7 +68,7 @@ class RouteFuzzTest {
         for (int i = 0; i < some.length; i++) {
             some[i] = SEEDS.get(random.nextInt(SEEDS.size()));
         }
-        byte[] bytes = Wire.bytes(some);
+        byte[] bytes = NetlinkFixtures.bytes(some);
         for (int i = random.nextInt(6); i > 0 && bytes.length > 0; i--) {
             int at = random.nextInt(bytes.length);
             switch (random.nextInt(4)) {

@@ -42,16 +42,16 @@ final class GossipSettingsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<String> problems = new ArrayList<>();
 
     @Test
-    void withoutAFileTheFastProfileHolds() throws StartupException {
-        assertEquals(FAST, GossipSettings.read(folder.resolve("none.json"), false, "", problems::add));
+    void usesTheFastProfileWithoutAFile() throws StartupException {
+        assertEquals(FAST, GossipSettings.read(directory.resolve("none.json"), false, "", problems::add));
         assertEquals(
                 Parameters.WAN,
-                GossipSettings.read(folder.resolve("none.json"), true, "", problems::add)
+                GossipSettings.read(directory.resolve("none.json"), true, "", problems::add)
                         .parameters());
         assertEquals(List.of(), problems);
     }
@@ -88,7 +88,7 @@ final class GossipSettingsTest {
     }
 
     @Test
-    void whatIsMissingKeepsTheProfilesDefault() throws IOException, StartupException {
+    void aMissingFieldKeepsTheProfilesDefault() throws IOException, StartupException {
         assertEquals(FAST, read("{}"));
         assertEquals(FAST, read("{\"GossipNodes\": null}"));
         assertEquals(
@@ -103,7 +103,9 @@ final class GossipSettingsTest {
         assertEquals(Parameters.FAST, read("{\"Profile\": \"Fast\"}").parameters());
         Path file = write("{\"Profile\": \"lan\"}");
         assertEquals(
-                "lan", GossipSettings.read(file, true, "", problems::add).profile(), "the file beats --ml-wan-config");
+                "lan",
+                GossipSettings.read(file, true, "", problems::add).profile(),
+                "the file overrides --ml-wan-config");
         Parameters mixed =
                 read("{\"Profile\": \"wan\", \"ProbeTimeout\": \"1s\"}").parameters();
         assertEquals(Duration.ofSeconds(1), mixed.probeTimeout());
@@ -150,19 +152,20 @@ final class GossipSettingsTest {
                 "Profile|\"lannister\"|one of fast, lan, wan",
                 "Profile|7|one of fast, lan, wan",
             })
-    void aBadFieldKeepsItsDefault(String field, String value, String right) throws IOException, StartupException {
+    void aBadFieldKeepsItsDefault(String field, String value, String expectedHint)
+            throws IOException, StartupException {
         GossipSettings settings = read("{\"TCPTimeout\": \"7s\", \"" + field + "\": " + value + "}");
         assertEquals(Duration.ofSeconds(7), settings.parameters().tcpTimeout(), "the rest is used");
         assertEquals(FAST, read("{\"" + field + "\": " + value + "}"));
         assertEquals(2, problems.size(), problems::toString);
         String problem = problems.getFirst();
-        for (String part : List.of(file().toString(), field + ": " + value, right, "default")) {
+        for (String part : List.of(file().toString(), field + ": " + value, expectedHint, "default")) {
             assertTrue(problem.contains(part), () -> problem + " lacks " + part);
         }
     }
 
     @Test
-    void aTimeoutLongerThanTheIntervalIsRefusedWithBoth() throws IOException, StartupException {
+    void aTimeoutLongerThanTheIntervalResetsBothToDefaults() throws IOException, StartupException {
         assertEquals(FAST, read("{\"ProbeTimeout\": \"500ms\"}"));
         assertEquals(FAST, read("{\"ProbeInterval\": \"20ms\"}"));
         assertEquals(FAST, read("{\"ProbeInterval\": \"200ms\", \"ProbeTimeout\": \"300ms\"}"));
@@ -178,7 +181,7 @@ final class GossipSettingsTest {
     }
 
     @Test
-    void anUnknownFieldIsSaidToBeWithoutEffect() throws IOException, StartupException {
+    void reportsAnUnknownField() throws IOException, StartupException {
         assertEquals(
                 9,
                 read("{\"ProbeIntervall\": \"1s\", \"GossipNodes\": 9}")
@@ -212,13 +215,13 @@ final class GossipSettingsTest {
 
     @Test
     void aFileThatCannotBeReadKeepsAllDefaults() throws StartupException {
-        assertEquals(FAST, GossipSettings.read(folder, false, "", problems::add));
+        assertEquals(FAST, GossipSettings.read(directory, false, "", problems::add));
         assertEquals(1, problems.size());
-        assertTrue(problems.getFirst().startsWith(folder + ": "), problems::toString);
+        assertTrue(problems.getFirst().startsWith(directory + ": "), problems::toString);
     }
 
     @Test
-    void aFileWithoutBoundsIsNotRead() throws IOException, StartupException {
+    void rejectsAnOversizedOrDeeplyNestedFile() throws IOException, StartupException {
         assertEquals(FAST, read("{" + " ".repeat(1 << 20) + "}"));
         assertTrue(problems.getFirst().contains("1048576 bytes"), problems::toString);
         assertEquals(FAST, read("[".repeat(500_000)));
@@ -226,7 +229,7 @@ final class GossipSettingsTest {
     }
 
     @Test
-    void noTextDoesHarm() throws IOException, StartupException {
+    void mutatedFilesNeverThrow() throws IOException, StartupException {
         Random random = new Random(1);
         String values = "0123456789-\".smhu{}[],: truefalsn\\";
         int untouched = 0;
@@ -243,45 +246,45 @@ final class GossipSettingsTest {
     }
 
     @Test
-    void withoutAFolderNothingIsEncrypted() throws StartupException {
+    void disablesEncryptionWithoutASecretDirectory() throws StartupException {
         assertEquals(Encryption.OFF, secret(""));
     }
 
     @Test
     void theSecretIsReadAsMetallbDoes() throws IOException, StartupException {
-        Files.writeString(folder.resolve("secretkey"), "");
-        assertEquals(Encryption.OFF, secret(folder.toString()), "an empty secret means no encryption");
+        Files.writeString(directory.resolve("secretkey"), "");
+        assertEquals(Encryption.OFF, secret(directory.toString()), "an empty secret means no encryption");
         byte[] withNewline = "0123456789abcdef0123\n".getBytes(UTF_8);
-        Files.write(folder.resolve("secretkey"), withNewline);
-        Encryption encryption = secret(folder.toString());
+        Files.write(directory.resolve("secretkey"), withNewline);
+        Encryption encryption = secret(directory.toString());
         assertTrue(encryption.key().isPresent() && encryption.verifyIncoming() && encryption.verifyOutgoing());
         Encryption same = Encryption.with(GroupKey.of(withNewline).orElseThrow());
-        assertTrue(understands(encryption, same), "the newline belongs to the key");
+        assertTrue(canDecode(encryption, same), "the newline belongs to the key");
         Encryption stripped = Encryption.with(
                 GroupKey.of("0123456789abcdef0123".getBytes(UTF_8)).orElseThrow());
-        assertFalse(understands(encryption, stripped));
+        assertFalse(canDecode(encryption, stripped));
     }
 
     @Test
-    void aSecretThatIsMissingStopsTheStart() {
-        StartupException missing = assertThrows(StartupException.class, () -> secret(folder.toString()));
+    void aMissingSecretFailsStartup() {
+        StartupException missing = assertThrows(StartupException.class, () -> secret(directory.toString()));
         String line = String.valueOf(missing.getMessage());
-        assertTrue(line.startsWith("--ml-secret-key-path=" + folder + ": "), line);
+        assertTrue(line.startsWith("--ml-secret-key-path=" + directory + ": "), line);
         assertTrue(
-                line.contains(folder.resolve("secretkey").toString())
+                line.contains(directory.resolve("secretkey").toString())
                         && line.contains("mount the memberlist Secret, with its key secretkey, at this directory"),
                 line);
         assertFalse(line.contains("\n"));
     }
 
     @Test
-    void soDoesOneThatCannotBeRead() throws IOException {
-        Files.createDirectory(folder.resolve("secretkey"));
-        assertThrows(StartupException.class, () -> secret(folder.toString()));
+    void anUnreadableSecretFailsStartup() throws IOException {
+        Files.createDirectory(directory.resolve("secretkey"));
+        assertThrows(StartupException.class, () -> secret(directory.toString()));
         assertThrows(StartupException.class, () -> secret("\0"));
     }
 
-    private static boolean understands(Encryption sender, Encryption receiver) {
+    private static boolean canDecode(Encryption sender, Encryption receiver) {
         byte[] message = MessageEncoder.encode(new Message.Nack(7));
         byte[] packet = new DatagramEncoder(sender, false).encode(List.of(message), false, new byte[12]);
         return !new DatagramDecoder(receiver)
@@ -291,7 +294,7 @@ final class GossipSettingsTest {
     }
 
     private Encryption secret(String path) throws StartupException {
-        return GossipSettings.read(folder.resolve("none.json"), false, path, problems::add)
+        return GossipSettings.read(directory.resolve("none.json"), false, path, problems::add)
                 .encryption();
     }
 
@@ -304,6 +307,6 @@ final class GossipSettingsTest {
     }
 
     private Path file() {
-        return folder.resolve("config.json");
+        return directory.resolve("config.json");
     }
 }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Suggests what the user may have meant by an invalid entry of {@code spec.addresses}. */
-final class MistypedEntry {
+final class TypoExplainer {
     /** The maximum number of entries in a message. */
-    private static final int SHOWN = 5;
+    private static final int MAX_LISTED_ENTRIES = 5;
 
-    private MistypedEntry() {}
+    private TypoExplainer() {}
 
     /**
      * Returns an explanation that is worded to follow the entry, or empty if no known mistake applies.
@@ -19,19 +19,19 @@ final class MistypedEntry {
     static Optional<String> explain(String text) {
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
         List<String> entries = split(ForeignCharacter.replaceAll(text));
-        List<String> readable = readable(entries);
-        boolean all = readable.size() == entries.size();
-        if (entries.size() > 1 && (all || hasSeparator(text) && !readable.isEmpty())) {
+        List<String> valid = parseValidPrefix(entries);
+        boolean all = valid.size() == entries.size();
+        if (entries.size() > 1 && (all || hasSeparator(text) && !valid.isEmpty())) {
             return Optional.of(foreign.map(found -> "has " + found + ", and ").orElse("") + "contains " + entries.size()
-                    + " entries; make each a separate list item: " + list(all ? readable : entries));
+                    + " entries; make each a separate list item: " + formatList(all ? valid : entries));
         }
         boolean one = entries.size() == 1 && all;
         if (foreign.isPresent()) {
             return Optional.of(
-                    "has " + foreign.get() + "; " + (one ? "use " + readable.getFirst() : AddressEntry.ADVICE));
+                    "has " + foreign.get() + "; " + (one ? "use " + valid.getFirst() : AddressEntry.SYNTAX_HINT));
         }
         return one && !entries.getFirst().equals(text)
-                ? Optional.of("has an extra space or separator; use " + readable.getFirst())
+                ? Optional.of("has an extra space or separator; use " + valid.getFirst())
                 : Optional.empty();
     }
 
@@ -66,26 +66,27 @@ final class MistypedEntry {
     }
 
     /** Returns the entries before the first invalid one, with single addresses converted to CIDR blocks. */
-    private static List<String> readable(List<String> entries) {
-        List<String> readable = new ArrayList<>();
+    private static List<String> parseValidPrefix(List<String> entries) {
+        List<String> valid = new ArrayList<>();
         for (String entry : entries) {
-            String block = IpAddress.tryParse(entry).map(AddressEntry::single).orElse(entry);
+            String block =
+                    IpAddress.tryParse(entry).map(AddressEntry::toHostCidr).orElse(entry);
             try {
                 AddressEntry.read(block);
-                readable.add(block);
-            } catch (InvalidTextException wrong) {
+                valid.add(block);
+            } catch (InvalidTextException e) {
                 break;
             }
         }
-        return readable;
+        return valid;
     }
 
     private static boolean hasSeparator(String text) {
         return text.indexOf(',') >= 0 || text.indexOf(';') >= 0;
     }
 
-    private static String list(List<String> entries) {
-        String shown = String.join(", ", entries.subList(0, Math.min(SHOWN, entries.size())));
-        return entries.size() > SHOWN ? shown + ", ..." : shown;
+    private static String formatList(List<String> entries) {
+        String shown = String.join(", ", entries.subList(0, Math.min(MAX_LISTED_ENTRIES, entries.size())));
+        return entries.size() > MAX_LISTED_ENTRIES ? shown + ", ..." : shown;
     }
 }

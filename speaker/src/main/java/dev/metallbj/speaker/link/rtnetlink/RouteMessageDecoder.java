@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  *
  * <p>Numbers are in the buffer's byte order, which is the host's. Addresses are in network order.
  */
-public final class RouteMessages {
+public final class RouteMessageDecoder {
     static final int HEADER_LENGTH = 16;
     static final int LINK_LENGTH = 16;
     static final int ADDRESS_LENGTH = 8;
@@ -38,7 +38,7 @@ public final class RouteMessages {
     private static final int IFLA_OPERSTATE = 16;
     private static final int IFLA_CARRIER = 33;
     private static final int IFLA_CARRIER_CHANGES = 35;
-    static final int LONGEST_NAME = 15;
+    static final int MAX_NAME_LENGTH = 15;
 
     private static final int IFA_ADDRESS = 1;
     private static final int IFA_LOCAL = 2;
@@ -49,7 +49,7 @@ public final class RouteMessages {
     /** {@code NUD_REACHABLE}, {@code STALE}, {@code DELAY}, {@code PROBE} and {@code PERMANENT}: the states in which the MAC is known. */
     private static final int NUD_WITH_MAC = 0x02 | 0x04 | 0x08 | 0x10 | 0x80;
 
-    private RouteMessages() {}
+    private RouteMessageDecoder() {}
 
     /**
      * Passes each relevant message to {@code sink}, in order.
@@ -84,7 +84,7 @@ public final class RouteMessages {
                 sink.accept(new RouteMessage.EndOfDump(sequence));
                 yield true;
             }
-            case NLMSG_ERROR -> readOutcome(bytes, body, end, sequence, sink);
+            case NLMSG_ERROR -> readAcknowledgement(bytes, body, end, sequence, sink);
             case RTM_NEWLINK, RTM_DELLINK -> readLink(bytes, body, end, type == RTM_DELLINK, sink);
             case RTM_NEWADDR, RTM_DELADDR -> readAddress(bytes, body, end, type == RTM_DELADDR, sink);
             case RTM_NEWNEIGH -> readNeighbour(bytes, body, end, sink);
@@ -92,15 +92,16 @@ public final class RouteMessages {
         };
     }
 
-    private static boolean readOutcome(ByteBuffer bytes, int body, int end, int sequence, Consumer<RouteMessage> sink) {
+    private static boolean readAcknowledgement(
+            ByteBuffer bytes, int body, int end, int sequence, Consumer<RouteMessage> sink) {
         if (end - body < Integer.BYTES) {
             return false;
         }
-        sink.accept(new RouteMessage.Outcome(sequence, -bytes.getInt(body)));
+        sink.accept(new RouteMessage.Acknowledgement(sequence, -bytes.getInt(body)));
         return true;
     }
 
-    private static boolean readLink(ByteBuffer bytes, int body, int end, boolean gone, Consumer<RouteMessage> sink) {
+    private static boolean readLink(ByteBuffer bytes, int body, int end, boolean removed, Consumer<RouteMessage> sink) {
         if (end - body < LINK_LENGTH) {
             return false;
         }
@@ -113,8 +114,8 @@ public final class RouteMessages {
         if (index <= 0) {
             return false;
         }
-        if (gone) {
-            sink.accept(new RouteMessage.LinkGone(index));
+        if (removed) {
+            sink.accept(new RouteMessage.LinkRemoved(index));
             return true;
         }
         return readLinkState(bytes, body, end, index, sink);
@@ -127,10 +128,10 @@ public final class RouteMessages {
         boolean carrier = true;
         int changes = 0;
         int master = 0;
-        Attributes attributes = new Attributes(bytes, body + LINK_LENGTH, end);
+        AttributeReader attributes = new AttributeReader(bytes, body + LINK_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
-                case IFLA_IFNAME -> name = text(attributes);
+                case IFLA_IFNAME -> name = readName(attributes);
                 case IFLA_ADDRESS -> mac = mac(attributes);
                 case IFLA_OPERSTATE -> operstate = attributes.u8();
                 case IFLA_CARRIER -> carrier = attributes.u8() != 0;
@@ -152,7 +153,8 @@ public final class RouteMessages {
         return true;
     }
 
-    private static boolean readAddress(ByteBuffer bytes, int body, int end, boolean gone, Consumer<RouteMessage> sink) {
+    private static boolean readAddress(
+            ByteBuffer bytes, int body, int end, boolean removed, Consumer<RouteMessage> sink) {
         if (end - body < ADDRESS_LENGTH) {
             return false;
         }
@@ -165,7 +167,7 @@ public final class RouteMessages {
         int flags = bytes.get(body + 2) & 0xff;
         Optional<IpAddress> address = Optional.empty();
         Optional<IpAddress> local = Optional.empty();
-        Attributes attributes = new Attributes(bytes, body + ADDRESS_LENGTH, end);
+        AttributeReader attributes = new AttributeReader(bytes, body + ADDRESS_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
                 case IFA_ADDRESS -> address = ip(attributes, family.get());
@@ -184,8 +186,8 @@ public final class RouteMessages {
             return false;
         }
         sink.accept(
-                gone
-                        ? new RouteMessage.AddressGone(index, own.get(), prefixLength)
+                removed
+                        ? new RouteMessage.AddressRemoved(index, own.get(), prefixLength)
                         : new RouteMessage.AddressState(index, own.get(), prefixLength, flags));
         return true;
     }
@@ -200,7 +202,7 @@ public final class RouteMessages {
         }
         Optional<IpAddress> ip = Optional.empty();
         Optional<MacAddress> mac = Optional.empty();
-        Attributes attributes = new Attributes(bytes, body + NEIGHBOUR_LENGTH, end);
+        AttributeReader attributes = new AttributeReader(bytes, body + NEIGHBOUR_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
                 case NDA_DST -> ip = ip(attributes, family.get());
@@ -227,25 +229,25 @@ public final class RouteMessages {
         };
     }
 
-    private static Optional<IpAddress> ip(Attributes attribute, IpFamily family) {
+    private static Optional<IpAddress> ip(AttributeReader attribute, IpFamily family) {
         return attribute.length() == family.byteLength()
                 ? Optional.of(IpAddress.ofBytes(attribute.bytes(), 0, attribute.length()))
                 : Optional.empty();
     }
 
-    private static Optional<MacAddress> mac(Attributes attribute) {
+    private static Optional<MacAddress> mac(AttributeReader attribute) {
         return attribute.length() == MacAddress.LENGTH
                 ? Optional.of(MacAddress.ofBytes(attribute.bytes(), 0))
                 : Optional.empty();
     }
 
-    private static String text(Attributes attribute) {
+    private static String readName(AttributeReader attribute) {
         byte[] bytes = attribute.bytes();
         int length = 0;
         while (length < bytes.length && bytes[length] != 0) {
             length++;
         }
-        return length > LONGEST_NAME ? "" : new String(bytes, 0, length, StandardCharsets.UTF_8);
+        return length > MAX_NAME_LENGTH ? "" : new String(bytes, 0, length, StandardCharsets.UTF_8);
     }
 
     /** Messages and attributes begin at multiples of four bytes. */

@@ -15,11 +15,11 @@ import java.util.Set;
  * Each kind's table goes between the markers {@code <!-- fields PLURAL.metallb.io -->} and {@code <!-- end -->}. Label
  * selectors share one table.
  */
-final class ReferencePage {
+final class ReferencePageGenerator {
     private static final String SELECTOR = "label selector";
     private static final String END = "<!-- end -->";
 
-    private ReferencePage() {}
+    private ReferencePageGenerator() {}
 
     /**
      * Returns the page with all tables regenerated.
@@ -32,41 +32,41 @@ final class ReferencePage {
         String updated = page;
         List<String> selector = new ArrayList<>();
         for (String manifest : manifests.values()) {
-            JsonNode definition = yaml.readTree(manifest);
-            JsonNode versions = definition.at("/spec/versions");
+            JsonNode crd = yaml.readTree(manifest);
+            JsonNode versions = crd.at("/spec/versions");
             JsonNode schema = versions.get(versions.size() - 1).at("/schema/openAPIV3Schema");
             List<String> rows = new ArrayList<>();
             for (String part : List.of("spec", "status")) {
                 if (schema.path("properties").has(part)) {
-                    fields(part, schema.path("properties").path(part), Set.of(), rows, selector);
+                    addRows(part, schema.path("properties").path(part), Set.of(), rows, selector);
                 }
             }
-            updated = replace(updated, definition.at("/metadata/name").asText(), rows);
+            updated = replace(updated, crd.at("/metadata/name").asText(), rows);
         }
         return replace(updated, "selectors", selector);
     }
 
-    private static void fields(
+    private static void addRows(
             String path, JsonNode schema, Set<String> required, List<String> rows, List<String> selector) {
         String name = path.substring(path.lastIndexOf('.') + 1);
         rows.add("| `" + path + "` | " + type(schema) + (required.contains(name) ? ", required" : "") + " | "
-                + fallback(schema) + " | " + meaning(schema) + " |");
+                + formatDefault(schema) + " | " + formatDescription(schema) + " |");
         JsonNode inner = schema.has("items") ? schema.get("items") : schema;
         String prefix = path + (schema.has("items") ? "[]" : "");
         if (isSelector(inner)) {
             if (selector.isEmpty()) {
-                children("", inner, selector, selector);
+                addChildRows("", inner, selector, selector);
             }
             return;
         }
-        children(prefix + ".", inner, rows, selector);
+        addChildRows(prefix + ".", inner, rows, selector);
     }
 
-    private static void children(String prefix, JsonNode schema, List<String> rows, List<String> selector) {
+    private static void addChildRows(String prefix, JsonNode schema, List<String> rows, List<String> selector) {
         Set<String> required = new HashSet<>();
         schema.path("required").forEach(one -> required.add(one.asText()));
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
-            fields(prefix + property.getKey(), property.getValue(), required, rows, selector);
+            addRows(prefix + property.getKey(), property.getValue(), required, rows, selector);
         }
     }
 
@@ -112,21 +112,21 @@ final class ReferencePage {
         };
     }
 
-    private static String fallback(JsonNode schema) {
+    private static String formatDefault(JsonNode schema) {
         return schema.has("default") ? "`" + schema.get("default").asText() + "`" : "";
     }
 
-    private static String meaning(JsonNode schema) {
+    private static String formatDescription(JsonNode schema) {
         return schema.path("description").asText().replace("|", "\\|").replace("*", "\\*");
     }
 
-    private static String replace(String page, String place, List<String> rows) {
-        String mark = "<!-- fields " + place + " -->\n";
+    private static String replace(String page, String marker, List<String> rows) {
+        String mark = "<!-- fields " + marker + " -->\n";
         int begin = page.indexOf(mark);
         int end = page.indexOf(END, begin + mark.length());
         if (begin < 0 || end < 0) {
             throw new IllegalStateException(
-                    "docs/reference/configuration.md has no place " + mark.strip() + " ... " + END);
+                    "docs/reference/configuration.md lacks the markers " + mark.strip() + " ... " + END);
         }
         return page.substring(0, begin + mark.length())
                 + "\n| Field | Type | Default | Description |\n|---|---|---|---|\n"

@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** Builds little-endian rtnetlink messages for tests. */
-final class Wire {
-    private Wire() {}
+final class NetlinkFixtures {
+    private NetlinkFixtures() {}
 
     /** Builds a message. The body is padded, but the length field excludes the padding. */
     static byte[] message(int type, int flags, int sequence, String bodyHex) {
@@ -37,13 +37,13 @@ final class Wire {
     /** Concatenates the messages and decodes them. */
     static List<RouteMessage> read(byte[]... messages) {
         List<RouteMessage> read = new ArrayList<>();
-        RouteMessages.read(buffer(messages), read::add);
+        RouteMessageDecoder.read(buffer(messages), read::add);
         return read;
     }
 
     /** Returns the number of messages that the decoder skips. */
     static int malformed(byte[]... messages) {
-        return RouteMessages.read(buffer(messages), _ -> {});
+        return RouteMessageDecoder.read(buffer(messages), _ -> {});
     }
 
     static ByteBuffer buffer(byte[]... messages) {

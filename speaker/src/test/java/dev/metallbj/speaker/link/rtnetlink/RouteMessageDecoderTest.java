@@ -1,23 +1,23 @@
 package dev.metallbj.speaker.link.rtnetlink;
 
-import static dev.metallbj.speaker.link.rtnetlink.Wire.attribute;
-import static dev.metallbj.speaker.link.rtnetlink.Wire.malformed;
-import static dev.metallbj.speaker.link.rtnetlink.Wire.message;
-import static dev.metallbj.speaker.link.rtnetlink.Wire.read;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.attribute;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.malformed;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.message;
+import static dev.metallbj.speaker.link.rtnetlink.NetlinkFixtures.read;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressGone;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.Acknowledgement;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.DumpInterrupted;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.EndOfDump;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkGone;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.Neighbour;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.Outcome;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class RouteMessagesTest {
+class RouteMessageDecoderTest {
     private static final int NEWLINK = 16;
     private static final int DELLINK = 17;
     private static final int NEWADDR = 20;
@@ -40,7 +40,7 @@ class RouteMessagesTest {
     private static final MacAddress MAC_7 = MacAddress.parse("02:00:5e:10:00:07");
 
     @Test
-    void linkWithAllThatMatters() {
+    void decodesAllRelevantLinkAttributes() {
         String attributes = NAME
                 + attribute(13, "e8030000")
                 + attribute(16, "06")
@@ -56,7 +56,7 @@ class RouteMessagesTest {
 
     @Test
     void carrierIsKnownFromEitherOfTwoAttributes() {
-        assertTrue(link(attribute(16, "00") + attribute(33, "01")).hasCarrier(), "UNKNOWN, as OVS and taps have it");
+        assertTrue(link(attribute(16, "00") + attribute(33, "01")).hasCarrier(), "UNKNOWN, as on OVS ports and taps");
         assertTrue(link(attribute(16, "05")).hasCarrier(), "DORMANT");
         assertFalse(link(attribute(16, "02") + attribute(33, "01")).hasCarrier(), "DOWN");
         assertFalse(link(attribute(16, "03")).hasCarrier(), "LOWERLAYERDOWN");
@@ -66,7 +66,7 @@ class RouteMessagesTest {
     }
 
     @Test
-    void otherKindsOfHardwareAddressAreNone() {
+    void ignoresNonEthernetHardwareAddresses() {
         assertEquals(Optional.empty(), link(attribute(1, "7f000001")).mac());
         assertFalse(((LinkState) read(message(NEWLINK, 0, 0, "00 00 0403 07000000 43100000 00000000" + NAME))
                         .getFirst())
@@ -74,20 +74,20 @@ class RouteMessagesTest {
     }
 
     @Test
-    void aPortThatLeavesItsBridgeIsNotGone() {
+    void aPortThatLeavesItsBridgeIsNotRemoved() {
         String port = "07 00 0100 07000000 43100000 00000000" + NAME + attribute(10, "09000000");
         assertEquals(List.of(), read(message(DELLINK, 0, 0, port), message(NEWLINK, 0, 0, port)));
         assertEquals(0, malformed(message(DELLINK, 0, 0, port)));
-        assertEquals(List.of(new LinkGone(7)), read(message(DELLINK, 0, 0, ETH0 + NAME)));
+        assertEquals(List.of(new LinkRemoved(7)), read(message(DELLINK, 0, 0, ETH0 + NAME)));
     }
 
     @Test
-    void wirelessEventsAreNoStateOfTheLink() {
+    void ignoresWirelessEvents() {
         assertEquals(List.of(), read(message(NEWLINK, 0, 0, ETH0 + attribute(11, "0102030405060708"))));
     }
 
     @Test
-    void addressesOfBothFamilies() {
+    void decodesAddressesOfBothFamilies() {
         // On a point-to-point link, IFA_ADDRESS (1) is the peer's address and IFA_LOCAL (2) is the local one.
         String v4 = "02 20 80 00 07000000" + attribute(1, "c0000202") + attribute(2, "c0000201");
         String v6 =
@@ -99,11 +99,12 @@ class RouteMessagesTest {
                 read(message(NEWADDR, 0, 0, v4), message(NEWADDR, 2, 5, v6)));
         assertTrue(new AddressState(7, IpAddress.parse("fe80::1"), 64, 0xc0).isTentative());
         assertTrue(new AddressState(7, IpAddress.parse("fe80::1"), 64, 0x88).isDuplicate());
-        assertEquals(List.of(new AddressGone(7, IpAddress.parse("192.0.2.1"), 32)), read(message(DELADDR, 0, 0, v4)));
+        assertEquals(
+                List.of(new AddressRemoved(7, IpAddress.parse("192.0.2.1"), 32)), read(message(DELADDR, 0, 0, v4)));
     }
 
     @Test
-    void neighboursWithAKnownMacOnly() {
+    void decodesOnlyNeighborsWithAKnownMac() {
         String reachable = "02 000000 07000000 0200 00 01" + attribute(1, "c0000209") + attribute(2, "02005e100007");
         String failed = "02 000000 07000000 2000 00 01" + attribute(1, "c000020a");
         String bridge = "07 000000 07000000 0200 00 01" + attribute(2, "02005e100007");
@@ -116,15 +117,15 @@ class RouteMessagesTest {
     }
 
     @Test
-    void endsOutcomesAndInterruptions() {
+    void decodesDumpEndsAcknowledgementsAndInterruptions() {
         assertEquals(List.of(new EndOfDump(9)), read(message(3, 2, 9, "00000000")));
         assertEquals(List.of(new DumpInterrupted(9), new EndOfDump(9)), read(message(3, 0x12, 9, "00000000")));
-        assertEquals(List.of(new Outcome(9, 19)), read(message(2, 0, 9, "edffffff")));
-        assertEquals(List.of(new Outcome(9, 0)), read(message(2, 0, 9, "00000000")));
+        assertEquals(List.of(new Acknowledgement(9, 19)), read(message(2, 0, 9, "edffffff")));
+        assertEquals(List.of(new Acknowledgement(9, 0)), read(message(2, 0, 9, "00000000")));
     }
 
     @Test
-    void whatDoesNotFitIsLeftOutAndTheRestIsRead() {
+    void skipsAMalformedMessageAndContinues() {
         byte[] good = message(DELLINK, 0, 0, ETH0);
         for (byte[] bad : List.of(
                 message(NEWLINK, 0, 0, "0000"),
@@ -141,19 +142,20 @@ class RouteMessagesTest {
                 message(NEWADDR, 0, 0, "02 21 80 00 07000000" + attribute(2, "c0000201")),
                 message(NEWADDR, 0, 0, "0a 81 80 00 07000000" + attribute(1, "20010db8000000000000000000000001")))) {
             assertEquals(
-                    List.of(new LinkGone(7)), read(bad, good), HexFormat.of().formatHex(bad));
+                    List.of(new LinkRemoved(7)), read(bad, good), HexFormat.of().formatHex(bad));
             assertEquals(1, malformed(bad, good), HexFormat.of().formatHex(bad));
         }
-        assertEquals(List.of(), read(message(NEWLINK, 0, 0, ETH0 + attribute(3, "61".repeat(17)))), "no such name");
+        assertEquals(
+                List.of(), read(message(NEWLINK, 0, 0, ETH0 + attribute(3, "61".repeat(17)))), "the name is too long");
     }
 
     @Test
-    void aLengthThatLeadsNowhereEndsTheReading() {
+    void stopsAtAnInvalidMessageLength() {
         byte[] good = message(DELLINK, 0, 0, ETH0);
         for (int length : new int[] {0, 15, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, 1000}) {
             byte[] bad = message(DELLINK, 0, 0, ETH0);
             ByteBuffer.wrap(bad).order(ByteOrder.LITTLE_ENDIAN).putInt(0, length);
-            assertEquals(List.of(new LinkGone(7)), read(good, bad, good), "length " + length);
+            assertEquals(List.of(new LinkRemoved(7)), read(good, bad, good), "length " + length);
             assertEquals(1, malformed(good, bad, good), "length " + length);
         }
         assertEquals(1, malformed(good, new byte[5]));
@@ -161,7 +163,7 @@ class RouteMessagesTest {
     }
 
     @Test
-    void requestsAreWhatTheKernelWants() {
+    void encodesRequestsInTheKernelsFormat() {
         if (ByteOrder.nativeOrder() != ByteOrder.LITTLE_ENDIAN) {
             return; // the expected bytes are little-endian
         }
@@ -176,7 +178,7 @@ class RouteMessagesTest {
         assertEquals(
                 "1c000000 1e00 0103 01000000 00000000 000000000000000000000000".replace(" ", ""),
                 hex.formatHex(RouteRequest.neighbours(1)));
-        assertEquals("10000000 0100 0500 00000000 00000000".replace(" ", ""), hex.formatHex(RouteRequest.nothing(0)));
+        assertEquals("10000000 0100 0500 00000000 00000000".replace(" ", ""), hex.formatHex(RouteRequest.noop(0)));
         assertArrayEquals(
                 hex.parseHex(
                         "34000000 1200 0100 02000000 00000000 00000000000000000000000000000000 0800 1d00 08000000 0900 0300 6574683000 000000"

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.link.rtnetlink;
 import java.nio.ByteBuffer;
 
 /** Iterates over the attributes ({@code struct rtattr}) of one message. */
-final class Attributes {
+final class AttributeReader {
     static final int HEADER_LENGTH = 4;
 
     /** Masks the upper two bits, which flag nested attributes and network byte order. */
@@ -11,8 +11,8 @@ final class Attributes {
 
     private final ByteBuffer bytes;
     private final int end;
-    private int nextAt;
-    private int valueAt;
+    private int nextOffset;
+    private int valueOffset;
     private int valueLength;
     private int type;
     private boolean malformed;
@@ -23,26 +23,26 @@ final class Attributes {
      * @param start the offset of the first attribute
      * @param end the end of the message, at most the limit of {@code bytes}
      */
-    Attributes(ByteBuffer bytes, int start, int end) {
+    AttributeReader(ByteBuffer bytes, int start, int end) {
         this.bytes = bytes;
         this.end = end;
-        this.nextAt = start;
+        this.nextOffset = start;
     }
 
     /** Advances to the next attribute. Returns false after the last one, and at one with an invalid length. */
     boolean next() {
-        if (malformed || end - nextAt < HEADER_LENGTH) {
+        if (malformed || end - nextOffset < HEADER_LENGTH) {
             return false;
         }
-        int length = bytes.getShort(nextAt) & 0xffff;
-        if (length < HEADER_LENGTH || length > end - nextAt) {
+        int length = bytes.getShort(nextOffset) & 0xffff;
+        if (length < HEADER_LENGTH || length > end - nextOffset) {
             malformed = true;
             return false;
         }
-        type = bytes.getShort(nextAt + 2) & TYPE_MASK;
-        valueAt = nextAt + HEADER_LENGTH;
+        type = bytes.getShort(nextOffset + 2) & TYPE_MASK;
+        valueOffset = nextOffset + HEADER_LENGTH;
         valueLength = length - HEADER_LENGTH;
-        nextAt += Math.min(RouteMessages.align(length), end - nextAt);
+        nextOffset += Math.min(RouteMessageDecoder.align(length), end - nextOffset);
         return true;
     }
 
@@ -66,7 +66,7 @@ final class Attributes {
             malformed = true;
             return 0;
         }
-        return bytes.get(valueAt) & 0xff;
+        return bytes.get(valueOffset) & 0xff;
     }
 
     /** Returns a 32-bit value. For any other length, it returns 0 and marks the message as malformed. */
@@ -75,13 +75,13 @@ final class Attributes {
             malformed = true;
             return 0;
         }
-        return bytes.getInt(valueAt);
+        return bytes.getInt(valueOffset);
     }
 
     /** Returns a copy of the value. */
     byte[] bytes() {
         byte[] copy = new byte[valueLength];
-        bytes.get(valueAt, copy);
+        bytes.get(valueOffset, copy);
         return copy;
     }
 }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Completes a generated CRD with what annotations cannot express, and sorts its keys for readability. */
-final class ManifestFinish {
+final class CrdPostProcessor {
     // A field's description and type come first, then its limits, then its children.
     private static final List<String> SCHEMA_ORDER = List.of("description", "type", "format", "default", "enum");
 
     private static final String ATOMIC = "atomic";
 
-    private ManifestFinish() {}
+    private CrdPostProcessor() {}
 
     static void complete(Class<?> kind, ObjectNode manifest) {
         ObjectNode names = (ObjectNode) manifest.at("/spec/names");
@@ -39,7 +39,7 @@ final class ManifestFinish {
             keepUnknownFields(schema);
         }
         if (kind.equals(BGPPeer.class)) {
-            ((ArrayNode) manifest.at("/spec/versions")).insert(0, olderPeer(version));
+            ((ArrayNode) manifest.at("/spec/versions")).insert(0, createV1beta1Peer(version));
         }
     }
 
@@ -66,7 +66,7 @@ final class ManifestFinish {
      * {@code conversion}: by default the API server changes only the version, and applying the CRD over one with a
      * conversion webhook, MetalLB's or the chart's, leaves that webhook in place.
      */
-    private static ObjectNode olderPeer(ObjectNode stored) {
+    private static ObjectNode createV1beta1Peer(ObjectNode stored) {
         ObjectNode older = stored.deepCopy()
                 .put("name", "v1beta1")
                 .put("storage", false)
@@ -101,19 +101,19 @@ final class ManifestFinish {
 
     /** Adds the standard fields that the class lacks. Old backups contain an empty object for them. */
     private static void addMissingFields(ObjectNode properties) {
-        property(properties, "apiVersion", "string", "The API group and version of this object.");
-        property(properties, "kind", "string", "The kind of this object.");
+        addProperty(properties, "apiVersion", "string", "The API group and version of this object.");
+        addProperty(properties, "kind", "string", "The kind of this object.");
         properties.putObject("metadata").put("type", "object"); // the API server allows no description here
         if (!properties.has("spec")) {
-            property(properties, "spec", "object", "Not used. May be omitted.");
+            addProperty(properties, "spec", "object", "Not used. May be omitted.");
         }
         if (!properties.has("status")) {
-            property(properties, "status", "object", "Not used.");
+            addProperty(properties, "status", "object", "Not used.");
         }
         sortKeys(properties, List.of("apiVersion", "kind", "metadata", "spec", "status"));
     }
 
-    private static void property(ObjectNode properties, String name, String type, String description) {
+    private static void addProperty(ObjectNode properties, String name, String type, String description) {
         properties.putObject(name).put("description", description).put("type", type);
     }
 
@@ -150,8 +150,8 @@ final class ManifestFinish {
         if (schema.has("x-kubernetes-validations")) {
             removeRepeated(schema.withArray("x-kubernetes-validations"));
         }
-        wholeNumber(schema, "minimum");
-        wholeNumber(schema, "maximum");
+        convertToInteger(schema, "minimum");
+        convertToInteger(schema, "maximum");
         sortKeys(schema, SCHEMA_ORDER);
     }
 
@@ -184,7 +184,7 @@ final class ManifestFinish {
         }
     }
 
-    private static void wholeNumber(ObjectNode schema, String key) {
+    private static void convertToInteger(ObjectNode schema, String key) {
         if (schema.has(key)) {
             schema.set(key, JsonNodeFactory.instance.numberNode(schema.get(key).longValue()));
         }

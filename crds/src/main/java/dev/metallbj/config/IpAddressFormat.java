@@ -3,10 +3,10 @@ package dev.metallbj.config;
 import java.util.Optional;
 
 /** Parses (RFC 4291 section 2.2) and formats (RFC 5952) an {@link IpAddress}. */
-final class IpAddressText {
+final class IpAddressFormat {
     private static final int GROUPS = 8;
 
-    private IpAddressText() {}
+    private IpAddressFormat() {}
 
     static Optional<IpAddress> parse(String text) {
         // The longest valid input has eight groups, the last two of which are written in dotted decimal.

@@ -10,35 +10,34 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads the gossip key from the mounted Secret. The file is used unchanged, including any trailing newline. */
-final class SecretFolder {
+final class SecretDirectory {
     static final String FILE = "secretkey";
 
-    private SecretFolder() {}
+    private SecretDirectory() {}
 
     /**
      * Reads the gossip key.
      *
-     * @param folder if it or the file is empty, gossip is not encrypted
+     * @param directory if it or the file is empty, gossip is not encrypted
      * @throws StartupException if the file cannot be read. MetalLB also fails to start, because a speaker without the
      *     key would be isolated from the group and announce every IP.
      */
-    static Optional<GossipKey> key(String folder) throws StartupException {
-        if (folder.isEmpty()) {
+    static Optional<GossipKey> key(String directory) throws StartupException {
+        if (directory.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return GroupKey.of(Files.readAllBytes(Path.of(folder, FILE)));
-        } catch (NoSuchFileException missing) {
-            throw new StartupException(line(folder, "file not found: " + missing.getMessage()), missing);
-        } catch (IOException | InvalidPathException unreadable) {
-            throw new StartupException(
-                    line(folder, "cannot read the file " + FILE + " (" + unreadable + ")"), unreadable);
+            return GroupKey.of(Files.readAllBytes(Path.of(directory, FILE)));
+        } catch (NoSuchFileException e) {
+            throw new StartupException(formatError(directory, "file not found: " + e.getMessage()), e);
+        } catch (IOException | InvalidPathException e) {
+            throw new StartupException(formatError(directory, "cannot read the file " + FILE + " (" + e + ")"), e);
         }
     }
 
-    private static String line(String folder, String problem) {
+    private static String formatError(String directory, String problem) {
         return "--ml-secret-key-path="
-                + folder
+                + directory
                 + ": "
                 + problem
                 + "; mount the memberlist Secret, with its key "
