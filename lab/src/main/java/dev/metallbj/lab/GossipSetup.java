@@ -14,11 +14,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How the speakers of a lab gossip: the environment that a chart sets in their Pods, and the files that it mounts. Any
- * thread.
+ * The gossip configuration of a lab's speakers: the environment and mounted files that the chart provides. Thread-safe.
  */
 public final class GossipSetup {
-    /** Memberlist's port: UDP and TCP, on each node. */
+    /** The memberlist port, for UDP and TCP. */
     public static final int PORT = 7946;
 
     /** Selects the speakers' Pods. */
@@ -34,27 +33,27 @@ public final class GossipSetup {
     private final String key;
 
     /**
-     * Makes the key.
+     * Generates the gossip key.
      *
-     * @param on or without any gossip
-     * @param folder of the run; gets the key
+     * @param on whether gossip is enabled
+     * @param folder the run's directory, which receives the key
      */
     GossipSetup(boolean on, Path folder) {
         this.on = on;
         this.folder = folder;
         byte[] bytes = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(bytes);
-        // As the controller makes it.
+        // Use the same format as the controller.
         this.key = Base64.getEncoder().withoutPadding().encodeToString(bytes);
         writeKey("memberlist", key);
     }
 
-    /** By the key that the speakers have. */
+    /** Returns the encryption settings with the speakers' key. */
     public Encryption encryption() {
         return Encryption.with(GroupKey.of(key.getBytes(StandardCharsets.UTF_8)).orElseThrow());
     }
 
-    /** What the speaker of a node gets in its environment; nothing if gossip is off. */
+    /** Returns the gossip environment of a node's speaker, which is empty if gossip is disabled. */
     public Map<String, String> environment(Node node) {
         if (!on) {
             return Map.of();
@@ -68,25 +67,26 @@ public final class GossipSetup {
     }
 
     /**
-     * Environment that gives a speaker another key, to be added at {@link Lab#startSpeaker}.
+     * Returns an environment for {@link Lab#startSpeaker} that gives the speaker a different key.
      *
-     * @param name of its folder, unique in the run
-     * @param otherKey content of the key file, as it is; empty: no encryption
+     * @param name the name of the key's directory, unique in the run
+     * @param otherKey the exact content of the key file; if empty, gossip is not encrypted
      */
     public Map<String, String> withKey(String name, String otherKey) {
         return Map.of(SECRET_KEY_PATH, writeKey("memberlist-" + name, otherKey).toString());
     }
 
-    /** Environment that gives a speaker no key file at all. */
+    /** Returns an environment that gives a speaker no key file. */
     public Map<String, String> withoutKey() {
         return Map.of(SECRET_KEY_PATH, "");
     }
 
     /**
-     * The flag by which a speaker reads its parameters from this file rather than from {@code /etc/metallb/memberlist/config.json}.
+     * Writes a parameter file, and returns the flag that makes a speaker read it instead of
+     * {@code /etc/metallb/memberlist/config.json}.
      *
-     * @param name of its folder, unique in the run
-     * @param json content, as it is
+     * @param name the name of the file's directory, unique in the run
+     * @param json the exact content
      */
     public String withParameters(String name, String json) {
         return "--ml-config-file="
@@ -97,7 +97,7 @@ public final class GossipSetup {
         return write(name, "secretkey", content);
     }
 
-    /** A folder with one file, as a mount. */
+    /** Creates a directory with one file, like a volume mount. */
     private Path write(String name, String file, String content) {
         try {
             Path mount = Files.createDirectories(folder.resolve(name));

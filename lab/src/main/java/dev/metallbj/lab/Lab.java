@@ -28,11 +28,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A cluster on one machine: an API server, nodes and a client on one segment, without our programs, which {@link #startController} and
- * {@link #startSpeaker} add. Several may stand side by side.
+ * A simulated cluster on one machine: an API server, nodes and a client on one segment. {@link #startController} and
+ * {@link #startSpeaker} add the components. Several labs can run concurrently.
  *
- * <p>Needs what {@link Requirements} checks. Everything is removed on {@link #close}, when the start fails, on Ctrl-C, and after a
- * {@code kill -9} by the next lab. Any thread, unless the part says otherwise.
+ * <p>{@link Requirements} lists the prerequisites. Everything is removed on {@link #close}, after a failed start and on
+ * Ctrl-C. After a {@code kill -9}, the next lab removes it. Thread-safe, unless a part documents otherwise.
  */
 public final class Lab implements AutoCloseable {
     private final Run run;
@@ -71,7 +71,7 @@ public final class Lab implements AutoCloseable {
         builder.dataPath.ifPresent(this::startDataPath);
     }
 
-    /** The user that a program is. */
+    /** Returns the user that a component authenticates as. */
     public String user(Program.Kind kind) {
         String name = kind == Program.Kind.CONTROLLER ? "controller" : "speaker";
         return leastPrivilege ? "system:serviceaccount:" + namespace + ":metallb-" + name : name;
@@ -112,15 +112,14 @@ public final class Lab implements AutoCloseable {
         return "node-" + (char) ('a' + index);
     }
 
-    /** What can be chosen before the start. */
     public static Builder builder() {
         return new Builder();
     }
 
     /**
-     * As {@link #builder}, for a lab that borrows the {@link SharedApiServer}, which has our CRDs. Nodes and clients
-     * are new. The options {@code leastPrivilege}, {@code audited} and {@code withoutV4} need a dedicated server
-     * and throw {@link IllegalStateException}.
+     * Like {@link #builder}, for a lab that borrows the {@link SharedApiServer}, which has the CRDs installed. Nodes
+     * and clients are new. The options {@code leastPrivilege}, {@code audited} and {@code withoutV4} need a dedicated
+     * server and throw {@link IllegalStateException}.
      */
     public static Builder withSharedApiServer() {
         Builder builder = new Builder();
@@ -128,7 +127,7 @@ public final class Lab implements AutoCloseable {
         return builder;
     }
 
-    /** Chooses, then starts. */
+    /** Configures and starts a lab. */
     public static final class Builder {
         private int nodes = 3;
         private List<String> interfaces = List.of("eth0");
@@ -146,25 +145,25 @@ public final class Lab implements AutoCloseable {
 
         private Builder() {}
 
-        /** How many, 0 to 20; they are called node-a, node-b and so on. Default 3. */
+        /** Sets the number of nodes, from 0 to 20 (default 3). They are named node-a, node-b and so on. */
         public Builder nodes(int count) {
             nodes = count;
             return this;
         }
 
-        /** Names of each node's interfaces, all on the segment. Default {@code eth0}. */
+        /** Sets the names of each node's interfaces, all of which are on the segment (default {@code eth0}). */
         public Builder interfaces(String... names) {
             interfaces = List.of(names);
             return this;
         }
 
-        /** Labels of each node, besides those that a kubelet sets. */
+        /** Adds a label to each node, in addition to those that a kubelet sets. */
         public Builder nodeLabel(String key, String value) {
             nodeLabels.put(key, value);
             return this;
         }
 
-        /** The operator's namespace; it is made. Default {@code metallb-system}. */
+        /** Sets the operator's namespace, which is created (default {@code metallb-system}). */
         public Builder namespace(String name) {
             namespace = name;
             return this;
@@ -176,39 +175,39 @@ public final class Lab implements AutoCloseable {
             return this;
         }
 
-        /** Installs the CustomResourceDefinitions of a folder. */
+        /** Installs the CRDs in a directory. */
         public Builder crds(Path folder) {
             crds.add(folder);
             return this;
         }
 
-        /** Leaves service addresses unserved: for measurements with thousands of Services. */
+        /** Serves no traffic on Service IPs, for benchmarks with thousands of Services. */
         public Builder withoutDataPath() {
             dataPath = Optional.empty();
             return this;
         }
 
-        /** Serves the Services of one namespace only: for measurements with thousands of others. */
+        /** Serves traffic only for the Services of one namespace, for benchmarks with thousands of others. */
         public Builder dataPathFor(String servedNamespace) {
             dataPath = Optional.of(
                     service -> servedNamespace.equals(service.getMetadata().getNamespace()));
             return this;
         }
 
-        /** Both programs may do what the chart's roles, which somebody applies, give to its service accounts; what they ask for is written down. */
+        /** Runs the components as the chart's service accounts, and enables auditing. The caller applies the roles. */
         public Builder leastPrivilege() {
             leastPrivilege = true;
             return audited();
         }
 
-        /** What the programs ask the API server for is written down: {@link ApiServer#audit}. */
+        /** Records the components' API requests for {@link ApiServer#audit}. */
         public Builder audited() {
             requireDedicatedApiServer("audited");
             apiServer.audited();
             return this;
         }
 
-        /** Nothing has an IPv4 address: machines, API server, cluster IPs. */
+        /** Uses only IPv6 for hosts, the API server and cluster IPs. */
         public Builder withoutV4() {
             requireDedicatedApiServer("withoutV4");
             hasV4 = false;
@@ -222,22 +221,22 @@ public final class Lab implements AutoCloseable {
             }
         }
 
-        /** Speakers do not gossip: every node counts as a member. */
+        /** Disables gossip, so that every node counts as a member. */
         public Builder withoutGossip() {
             gossip = false;
             return this;
         }
 
-        /** Is told each step of the start, when it begins. */
+        /** Notifies the listener at the beginning of each startup step. */
         public Builder onProgress(Consumer<String> listener) {
             progress = listener;
             return this;
         }
 
         /**
-         * Builds it all; takes 3 to 5 s where the API server is in the cache.
+         * Starts the lab, which takes 3 to 5 s if the API server's binaries are cached.
          *
-         * @throws IllegalStateException if this machine lacks something, or a part does not start; nothing is left then
+         * @throws IllegalStateException if a prerequisite is missing or a part fails to start; everything is removed
          */
         public Lab start() {
             Requirements.check().ifPresent(reason -> {
@@ -256,47 +255,44 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /** Its name and folder. */
+    /** Returns the run, which has the lab's ID and directory. */
     public Run run() {
         return run;
     }
 
-    /** To start other programs, with the run's end as their end. */
+    /** Returns the launcher for other processes, which are stopped when the run ends. */
     public Processes processes() {
         return processes;
     }
 
-    /** The wire, and partitions on it. */
+    /** Returns the layer 2 network, which tests can partition. */
     public Segment segment() {
         return segment;
     }
 
-    /** The Kubernetes API. */
     public ApiServer apiServer() {
         return apiServer;
     }
 
-    /** A client of the Kubernetes API that may do everything. */
+    /** Returns a Kubernetes client with administrator permissions. */
     public KubernetesClient kubernetes() {
         return apiServer.client();
     }
 
-    /** The operator's namespace. */
+    /** Returns the operator's namespace. */
     public String namespace() {
         return namespace;
     }
 
-    /** How the speakers gossip. */
     public GossipSetup gossip() {
         return gossip;
     }
 
-    /** In order of their names. */
+    /** Returns the nodes, sorted by name. */
     public List<Node> nodes() {
         return List.copyOf(nodes);
     }
 
-    /** By name. */
     public Node node(String name) {
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
@@ -304,39 +300,41 @@ public final class Lab implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no " + name + ", only " + nodes));
     }
 
-    /** The node that a MAC is of; empty if it is no node's. */
+    /** Finds the node that has a MAC address. */
     public Optional<Node> nodeWithMac(MacAddress mac) {
         return nodes.stream()
                 .filter(node -> node.host().portWithMac(mac.toString()).isPresent())
                 .findFirst();
     }
 
-    /** The machine that uses services. */
+    /** Returns the host that connects to Services. */
     public Client client() {
         return client;
     }
 
     /**
-     * Plugs in another machine that uses services, for what must not disturb the measurements of {@link #client}.
+     * Adds another client host, for traffic that must not disturb the measurements of {@link #client}.
      *
      * @param name unique on the segment
-     * @param index its place in the address plan, from 1
+     * @param index its position in the address plan, from 1
      */
     public Client addClient(String name, int index) {
         return new Client(segment.addClient(name, index), run);
     }
 
-    /** Writes the endpoints of Services. */
+    /** Returns a writer for the endpoints of Services. */
     public EndpointSlices endpoints() {
         return new EndpointSlices(apiServer.client());
     }
 
-    /** Starts the controller, beside the API server and without webhooks, which only some tests want; returns at once. */
+    /**
+     * Starts the controller in the API server's network namespace, without waiting. Webhooks are disabled by default.
+     */
     public Program startController(String... flags) {
         return startController(List.of(flags), Map.of(), Optional.empty());
     }
 
-    /** As {@link #startController(String...)}, with more environment and within limits; of a flag given twice the last counts. */
+    /** Like {@link #startController(String...)}, with more environment and resource limits. A repeated flag wins. */
     public Program startController(List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         Map<String, String> all = programEnvironment(user(Program.Kind.CONTROLLER), "controller");
         all.putAll(environment);
@@ -348,12 +346,12 @@ public final class Lab implements AutoCloseable {
                 dist);
     }
 
-    /** Starts the speaker of a node, after making its Pod's object; returns at once. */
+    /** Creates the speaker's Pod object for a node and starts the speaker, without waiting. */
     public Program startSpeaker(Node node, String... flags) {
         return startSpeaker(node, List.of(flags), Map.of(), Optional.empty());
     }
 
-    /** As {@link #startSpeaker(Node, String...)}, with more environment and within limits. */
+    /** Like {@link #startSpeaker(Node, String...)}, with more environment and resource limits. */
     public Program startSpeaker(
             Node node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         node.deleteSpeakerPod(namespace);
@@ -376,7 +374,7 @@ public final class Lab implements AutoCloseable {
         return environment;
     }
 
-    /** Ends every program and removes everything. May be repeated. */
+    /** Stops all processes and removes everything. Idempotent. */
     @Override
     public void close() {
         run.close();

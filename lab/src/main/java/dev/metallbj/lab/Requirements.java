@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a machine must have for a {@link Lab}. The API server alone needs none of it. Any thread. */
+/** Checks the prerequisites of a {@link Lab}. A standalone API server needs none of them. Thread-safe. */
 public final class Requirements {
-    // Asked once: it does not change while a JVM runs.
+    // Checked once, because the result does not change while the JVM runs.
     private static final Optional<String> MISSING = examine();
 
     private Requirements() {}
 
-    /** Why no lab can be built here, with what would help; empty if one can. */
+    /** Returns the first missing prerequisite with a suggested fix, or empty if a lab can run. */
     public static Optional<String> check() {
         return MISSING;
     }
@@ -59,7 +59,7 @@ public final class Requirements {
         }
     }
 
-    /** Root in a container is often not allowed to. */
+    /** Root in a container is often not permitted to create network namespaces. */
     private static Optional<String> namespaces() {
         try {
             Commands.run("unshare", "--net", "true");

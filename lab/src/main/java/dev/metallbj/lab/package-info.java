@@ -1,9 +1,10 @@
 /**
- * The cluster on one machine, for tests, demo and benchmarks: a real API server, nodes and a client as network namespaces on one segment,
- * our programs as processes, faults on the wire. {@link dev.metallbj.lab.Lab} is all of it.
+ * Simulates a cluster on one machine for tests, the demo and benchmarks. It has a real API server, nodes and a client
+ * as network namespaces on one segment, the components as processes, and network fault injection.
+ * {@link dev.metallbj.lab.Lab} is the entry point.
  *
- * <p>Owns what it puts on the machine and removes it; see {@code dev.metallbj.lab.run}. Any thread unless a type says otherwise. Not pure.
- * Must not know what the programs do inside.
+ * <p>Everything is removed with the run (see {@code dev.metallbj.lab.run}). Types are thread-safe unless they document
+ * otherwise. The package treats the components as black boxes.
  */
 @NullMarked
 package dev.metallbj.lab;

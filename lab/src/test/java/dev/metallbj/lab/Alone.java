@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** A test that looks at milliseconds: it does not share the machine with another test ({@code lab/pom.xml} runs these last, one by one). */
+/** Marks a timing-sensitive test that must not share the machine. {@code lab/pom.xml} runs these last, one by one. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("alone")

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** The rules of docs/development/architecture.md that a compiler does not check: what is pure stays pure, and dependencies go one way. */
+/** Enforces the rules of docs/development/architecture.md: pure packages stay pure, and dependencies go one way. */
 @AnalyzeClasses(packages = "dev.metallbj", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    /** No I/O, no clock, no random numbers, no threads, no log: what happens depends on the arguments alone. */
+    /**
+     * The packages without I/O, clock, randomness, threads or logging, whose results depend only on their arguments.
+     */
     private static final String[] PURE = {
         "dev.metallbj.config..",
         "dev.metallbj.election..",
@@ -55,7 +57,7 @@ class ArchitectureTest {
         "dev.metallbj.speaker.memberlist.meta..",
     };
 
-    /** Values, as long as nobody asks for names, see {@link #pureCodeReadsNoClock}. */
+    /** These classes are plain values unless they resolve names, which {@link #pureCodeReadsNoClock} forbids. */
     private static final Set<String> IP_ADDRESSES = Set.of("InetAddress", "Inet4Address", "UnknownHostException");
 
     private static final Set<String> ASKS_THE_NETWORK =
@@ -136,7 +138,7 @@ class ArchitectureTest {
     static final ArchRule servicePackagesHaveNoCycles =
             slices().matching("dev.metallbj.controller.service.(*)..").should().beFreeOfCycles();
 
-    /** A library of its own, for any program. */
+    /** memberlist is an independent library. */
     @ArchTest
     static final ArchRule memberlistStandsAlone = classes()
             .that()
@@ -146,7 +148,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.metallbj.memberlist..", "java..", "javax.crypto..", "org.slf4j..", "org.jspecify..");
 
-    /** The rest of the speaker knows gossip by one interface. */
+    /** The rest of the speaker uses gossip through one interface. */
     @ArchTest
     static final ArchRule onePackageKnowsMemberlist = noClasses()
             .that()
@@ -156,7 +158,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.metallbj.memberlist.."));
 
-    /** Within a turn of the announcer: decided, held, said on the wire, heard from it. What is heard counts in the next decisions. */
+    /** Each loop iteration decides, holds, sends and listens, in that order. Received packets affect the next one. */
     @ArchTest
     static final ArchRule announcementsGoOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
@@ -197,7 +199,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule everyPackageIsNullMarked = classes()
             .that()
-            // JMH's loops around the benchmarks.
+            // JMH generates these classes for the benchmarks.
             .resideOutsideOfPackage("..jmh_generated..")
             .should(resideInANullMarkedPackage());
 

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What comments, messages and pages cite is in the repository: rules of docs/development/behaviour.md by their numbers, pages, and headings of pages. */
+/** Checks that the rules of docs/development/behaviour.md, the pages and the headings that files cite all exist. */
 class CitationsTest {
     private static final String RULES = "docs/development/behaviour.md";
 
-    /** Read as one text, because a citation may go on in the next line of a comment. */
+    /** Lines are joined, because a citation may continue on the next line of a comment. */
     private static final Pattern LINE_END = Pattern.compile("\\s*\\n\\s*(?:\\*(?!/)|//|#)?\\s*");
 
     private static final String NUMBER = "\\d+(?:\\.\\d+)?";
@@ -38,10 +38,10 @@ class CitationsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s#]+)[^)\\s]*\\)");
     private static final Pattern HEADING = Pattern.compile("([\\w/-]+\\.md), \"([^\"\\\\]+)\"");
 
-    /** Made by the build and by tests. */
+    /** The pages that the build and the tests generate. */
     private static final Set<String> MADE = Set.of("contents.md", "page.md", "ADVISORIES.md");
 
-    /** How texts that are not here have been cited. The vectors' folder, and what lies beside it, is a setting. */
+    /** Matches citations of documents outside the repository. The test data directories are settings, so they pass. */
     private static final Pattern ELSEWHERE = Pattern.compile(
             "(?i)\\bspecs? (?:sections?|rules?|steps?) \\d"
                     + "|(?<![$])\\b(?:spec|design) \"[A-Za-z]|\\bthe spec (?:says|gives|asks)\\b"
@@ -136,7 +136,7 @@ class CitationsTest {
         assertEquals(List.of(), found, "say the reason in place, or cite a rule of " + RULES);
     }
 
-    /** The numbers of all sections and of the rules in them, as 5 and 5.4. */
+    /** Returns the numbers of all sections and rules, such as 5 and 5.4. */
     private static Set<String> rules() {
         Set<String> rules = new HashSet<>();
         String section = "";
@@ -152,7 +152,7 @@ class CitationsTest {
         return rules;
     }
 
-    /** From the folder of the file that names it, from the top, or as a page of the docs. */
+    /** Resolves the name relative to the citing file, the project root and the docs directory. */
     private static boolean exists(String file, String name) {
         Path root = ProjectFiles.root();
         return Files.exists(root.resolve(file).resolveSibling(name))

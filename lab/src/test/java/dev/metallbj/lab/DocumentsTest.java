@@ -39,7 +39,7 @@ class DocumentsTest {
     private static final String EVENTS_PAGE = "docs/reference/events.md";
     private static final String END = "<!-- end -->";
 
-    /** Besides those in docs. */
+    /** The pages outside the docs directory. */
     private static final List<String> PAGES = List.of(
             "README.md",
             "CHANGELOG.md",
@@ -50,7 +50,7 @@ class DocumentsTest {
             "lab/manifests/README.md",
             "lab/soak/results.md");
 
-    /** How the programs name an Event: a call with the reason as a literal, or one of three constants. */
+    /** Matches Event reasons in the source: string literals in calls, and constants. */
     private static final List<Pattern> EVENTS = List.of(
             Pattern.compile("\\b(?:normal|warning)\\(\\s*\"([^\"]+)\""),
             Pattern.compile("events\\.(?:normal|warning)\\(\\s*[a-z.()]+,\\s*\"([^\"]+)\""),
@@ -157,7 +157,7 @@ class DocumentsTest {
         return pages;
     }
 
-    /** As the usual renderers make them of headings: small letters, blanks as dashes, other signs gone. */
+    /** Derives anchors as Markdown renderers do: lowercase, with hyphens for spaces and without punctuation. */
     private static Set<String> anchors(String page) {
         Set<String> anchors = new HashSet<>();
         for (String heading : matches(Pattern.compile("(?m)^#{1,6} (.+)$"), withoutBlocks(page))) {

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a killed lab leaves is removed by the next run, and what a living one has is not. */
+/** Tests that the next run cleans up after a killed lab, but leaves a running lab alone. */
 @NeedsLab
 class LeftoverIT {
     @Test
@@ -77,7 +77,7 @@ class LeftoverIT {
     }
 
     private static Process startOwner() throws IOException {
-        // Whoever runs tests in the background may have them ignore Ctrl-C, and a JVM that starts so does too.
+        // A background shell may ignore SIGINT, and the JVM would inherit that.
         return new ProcessBuilder(
                         "env",
                         "--default-signal=INT",
@@ -101,7 +101,7 @@ class LeftoverIT {
         throw new AssertionError("the other JVM ended before its lab stood");
     }
 
-    /** etcd, kube-apiserver and the sleeper, which writes its record itself: on a busy machine a while after the owner has started it. */
+    /** Waits for the records of etcd, kube-apiserver and the sleeper. Each writes its own, which can lag under load. */
     private static List<ProcessId> processesIn(Path folder) {
         List<String> records = new ArrayList<>();
         assertTrue(

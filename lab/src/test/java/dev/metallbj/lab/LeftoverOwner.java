@@ -4,7 +4,7 @@ import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Command;
 import java.util.List;
 
-/** A JVM that builds a lab with everything in it, prints the lab's name, and waits to be killed. */
+/** Starts a lab with every kind of resource, prints its run ID, and waits to be killed. */
 final class LeftoverOwner {
     private LeftoverOwner() {}
 

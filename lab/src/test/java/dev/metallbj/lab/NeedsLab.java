@@ -11,14 +11,14 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A test that builds network namespaces; skipped, with the reason printed, on a machine where that is not possible. */
+/** Marks a test that creates network namespaces. It is skipped, with a reason, if the machine cannot do that. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsLab.Condition.class)
 @Tag("netns")
 public @interface NeedsLab {
 
-    /** Asks {@link Requirements}. */
+    /** Checks the {@link Requirements}. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

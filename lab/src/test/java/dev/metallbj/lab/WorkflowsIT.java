@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** The workflows for GitHub Actions are what actionlint takes for right; {@code make lint-workflows} says the same. */
+/** Checks the GitHub Actions workflows with actionlint, as {@code make lint-workflows} does. */
 class WorkflowsIT {
     @Test
     void actionlintHasNothingToSay() throws IOException {

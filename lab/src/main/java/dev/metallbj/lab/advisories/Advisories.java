@@ -17,16 +17,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the page of a release that names the known advisories about its dependencies ({@code make advisories}). */
+/** Writes the release page that lists the known security advisories for dependencies ({@code make advisories}). */
 public final class Advisories {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private Advisories() {}
 
     /**
-     * Environment: {@code OSV_URL}, the server, as {@code https://osv.example}.
+     * Queries the server in the environment variable {@code OSV_URL}, such as {@code https://osv.example}.
      *
-     * @param arguments the page to write; bills of materials in CycloneDX's format
+     * @param arguments the page to write, followed by SBOM files in CycloneDX format
      */
     public static void main(String[] arguments) throws IOException {
         Path page = Path.of(arguments[0]);
@@ -38,7 +38,7 @@ public final class Advisories {
         System.out.print(text);
     }
 
-    /** The page, which also says why there is no list. */
+    /** Returns the page. If the lookup was not possible, the page gives the reason. */
     static String page(Collection<Dependency> dependencies, String url, Duration patience, LocalDate today) {
         String subject = "the " + dependencies.size() + " packages in the image";
         String text;
@@ -87,7 +87,7 @@ public final class Advisories {
         return affected;
     }
 
-    /** Debian's word for what is no weakness in practice; some such entries are never closed. */
+    /** Debian's rating for entries that are not vulnerabilities in practice. Some of them are never closed. */
     private static boolean isUnimportant(JsonNode affected) {
         return affected.path("ecosystem_specific").path("urgency").asText().equals("unimportant");
     }
@@ -95,12 +95,12 @@ public final class Advisories {
     private static String row(String id, JsonNode advisory, Dependency dependency, List<JsonNode> affected) {
         Set<String> names = new LinkedHashSet<>(List.of(id));
         advisory.path("aliases").forEach(alias -> names.add(alias.asText()));
-        // Some databases write no summary.
+        // Some databases provide no summary.
         String summary = Stream.of("summary", "details")
                 .flatMap(field -> advisory.path(field).asText().strip().lines())
                 .findFirst()
                 .orElse("");
-        // One for each line of versions that was repaired.
+        // There is one fixed version for each release branch.
         Set<String> fixed = new LinkedHashSet<>();
         affected.forEach(one -> fixed.addAll(one.path("ranges").findValuesAsText("fixed")));
         return Stream.of(
@@ -113,7 +113,7 @@ public final class Advisories {
                 .collect(joining(" | ", "| ", " |\n"));
     }
 
-    /** Text of others as Markdown that shows it as it is, in one line. */
+    /** Escapes untrusted text for a one-line Markdown table cell. */
     private static String cell(String text) {
         return text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip().replaceAll("([\\\\`*_\\[\\]<>|~&])", "\\\\$1");
     }

@@ -10,16 +10,16 @@ import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads CycloneDX files. */
+/** Reads SBOM files in CycloneDX format. */
 final class BillOfMaterials {
     private static final String OWN = "dev.metallbj";
     private static final Pattern DEBIAN = Pattern.compile("pkg:deb/debian/.*[?&]distro=debian-(\\d+)\\b.*");
-    /** Debian's advisories are about source packages. */
+    /** Debian's advisories refer to source packages. */
     private static final Pattern SOURCE = Pattern.compile("[?&]upstream=([^&@]+)@([^&]+)");
 
     private BillOfMaterials() {}
 
-    /** What OSV can be asked about: libraries of others and Debian packages, each once. */
+    /** Returns the distinct third-party libraries and Debian packages, which OSV can be queried for. */
     static SequencedSet<Dependency> read(Iterable<Path> files) throws IOException {
         SequencedSet<Dependency> dependencies = new LinkedHashSet<>();
         for (Path file : files) {

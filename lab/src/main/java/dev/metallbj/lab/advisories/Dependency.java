@@ -1,9 +1,9 @@
 package dev.metallbj.lab.advisories;
 
 /**
- * A package that the release contains, as OSV names it.
+ * A package in the release, as OSV identifies it.
  *
- * @param ecosystem as {@code Maven} or {@code Debian:12}
- * @param name as {@code group:artifact}, or that of a source package
+ * @param ecosystem for example {@code Maven} or {@code Debian:12}
+ * @param name {@code group:artifact}, or the name of a source package
  */
 record Dependency(String ecosystem, String name, String version) {}

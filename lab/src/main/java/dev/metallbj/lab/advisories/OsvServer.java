@@ -25,11 +25,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The API of OSV, version 1. */
+/** A client for version 1 of the OSV API. */
 final class OsvServer {
-    /** As many as the API takes at once. */
+    /** The API's maximum number of queries in one request. */
     private static final int BATCH = 1000;
-    /** A server that always has another page is not believed. */
+    /** Guards against a server that paginates forever. */
     private static final int MOST_REQUESTS = 100;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -40,8 +40,10 @@ final class OsvServer {
     private final Duration patience;
 
     /**
-     * @param url without {@code /v1}
-     * @param patience for each answer
+     * Creates a client.
+     *
+     * @param url the base URL, without {@code /v1}
+     * @param patience the timeout of each request
      */
     OsvServer(String url, Duration patience) {
         this.url = url.replaceAll("/+$", "");
@@ -50,7 +52,7 @@ final class OsvServer {
 
     private record Query(Dependency dependency, String pageToken) {}
 
-    /** Ids of advisories by dependency, only of those that have some. */
+    /** Returns the advisory IDs of each dependency that has any. */
     SequencedMap<Dependency, List<String>> ids(Collection<Dependency> dependencies) throws IOException {
         SequencedMap<Dependency, List<String>> ids = new LinkedHashMap<>();
         Deque<Query> open = new ArrayDeque<>();
@@ -101,7 +103,7 @@ final class OsvServer {
         return results;
     }
 
-    /** An advisory in OSV's format. */
+    /** Fetches an advisory in the OSV format. */
     JsonNode advisory(String id) throws IOException {
         return send(request("/v1/vulns/" + URLEncoder.encode(id, StandardCharsets.UTF_8)));
     }
@@ -115,7 +117,7 @@ final class OsvServer {
     }
 
     private JsonNode send(HttpRequest.Builder request) throws IOException {
-        // The timeout of a request ends with the headers of the answer.
+        // HttpRequest's own timeout covers only the response headers, not the body.
         CompletableFuture<HttpResponse<String>> answer =
                 client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
         try {

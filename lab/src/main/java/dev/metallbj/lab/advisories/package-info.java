@@ -1,4 +1,4 @@
-/** The advisories about what a release is made of, asked of an OSV server. Owns no state; the caller's thread; reads files, writes one. */
+/** Queries an OSV server for advisories about a release's dependencies. Stateless, and runs on the caller's thread. */
 @NullMarked
 package dev.metallbj.lab.advisories;
 

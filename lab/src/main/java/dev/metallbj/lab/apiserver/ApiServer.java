@@ -27,27 +27,26 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A real Kubernetes API: etcd and kube-apiserver, with role-based access control, and without the controllers of a cluster: what a
- * controller-manager, scheduler or kubelet would do does not happen by itself (no Pod starts, no owner's deletion deletes, a namespace
- * deleted stays "Terminating").
+ * A real etcd and kube-apiserver with RBAC. There is no controller manager, scheduler or kubelet, so Pods do not start,
+ * owned objects are not garbage collected, and a deleted namespace stays Terminating.
  *
- * <p>{@link #start} and {@link #stop} from one thread at a time; everything else from any.
+ * <p>Call {@link #start} and {@link #stop} from one thread at a time. The other methods are thread-safe.
  */
 public final class ApiServer implements AutoCloseable {
-    /** The user that {@link #client} is: may do everything. */
+    /** The cluster administrator, which {@link #client} authenticates as. */
     public static final String ADMIN = "admin";
 
-    /** The default range of cluster IPs: from a range for tests inside one network (RFC 2544), never used on the wire here. */
+    /** The default cluster IP ranges. The IPv4 one is for benchmarking (RFC 2544) and never appears on the wire. */
     public static final String CLUSTER_IPS = "198.18.0.0/16,2001:db8:18::/112";
 
-    /** Those of IPv6 alone. */
+    /** The cluster IP range of an IPv6-only cluster. */
     public static final String CLUSTER_IPS_V6 = "2001:db8:18::/112";
 
-    /** Its heap stays small here, and collecting it as often as a large one would be nearly half of the CPU time of a start. */
+    /** The heap stays small here, so garbage collection at the default rate would take nearly half of startup CPU. */
     private static final Map<String, String> SELDOM_COLLECTED = Map.of("GOGC", "400");
 
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
-    /** It ends within 1.2 s when nobody watches, and with watches of our programs not within 5 s. */
+    /** An idle server exits within 1.2 s, but one with open watches takes more than 5 s. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(2);
 
     private static final int LOG_LINES_IN_ERRORS = 15;
@@ -81,12 +80,11 @@ public final class ApiServer implements AutoCloseable {
         Keys.create(folder);
     }
 
-    /** What can be chosen before the start. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** Chooses, then starts. */
+    /** Configures and starts an API server. */
     public static final class Builder {
         private final Map<String, User> users = new LinkedHashMap<>();
         private String clusterIps = CLUSTER_IPS;
@@ -98,34 +96,34 @@ public final class ApiServer implements AutoCloseable {
             user(ADMIN, User.ADMIN_GROUP);
         }
 
-        /** Adds a user with a token of its own, who may do what RBAC gives to the name or the groups. */
+        /** Adds a user with its own token, and with the permissions that RBAC grants to its name and groups. */
         public Builder user(String name, String... groups) {
             users.put(name, new User(name, List.of(groups), UUID.randomUUID().toString()));
             return this;
         }
 
-        /** Ranges for cluster IPs, one or, for dual stack, two with a comma between. */
+        /** Sets the cluster IP range, or two comma-separated ranges for dual stack. */
         public Builder clusterIps(String ranges) {
             clusterIps = ranges;
             return this;
         }
 
         /**
-         * Prepares it for kubelets and a controller-manager: a node may do what is its own, Pods have service accounts, webhooks are called at
-         * their Pods' addresses, without a kube-proxy of its own.
+         * Configures the server for kubelets and a controller manager. It enables node authorization and service
+         * accounts, and calls webhooks at their Pod IPs, because the control plane has no kube-proxy.
          */
         public Builder forKubelets() {
             kubelets = true;
             return this;
         }
 
-        /** Writes down every request of all users but the administrator: {@link ApiServer#audit}. */
+        /** Records the requests of all users except the administrator, for {@link ApiServer#audit}. */
         public Builder audited() {
             audited = true;
             return this;
         }
 
-        /** Starts on this machine's loopback address, in a run of its own that ends with {@link ApiServer#close}. Needs no root. */
+        /** Starts the server on loopback, in its own run that ends with {@link ApiServer#close}. Needs no root. */
         public ApiServer startOnLoopback() {
             Run run = Run.begin();
             try {
@@ -136,7 +134,7 @@ public final class ApiServer implements AutoCloseable {
             }
         }
 
-        /** Starts inside a segment's outer namespace, at the control plane's address; the run of {@code processes} ends it. */
+        /** Starts the server at the segment's control plane address. It stops with the run of {@code processes}. */
         public ApiServer startOn(Segment segment, Processes processes) {
             return start(processes, Endpoint.on(segment), Optional.empty());
         }
@@ -154,9 +152,11 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Starts both programs and waits until the API is ready. After {@link #stop} it goes on with the same data, port, certificate and tokens.
+     * Starts etcd and kube-apiserver, and waits until the API is ready. After {@link #stop}, it reuses the data, port,
+     * certificate and tokens.
      *
-     * @throws IllegalStateException if it is not ready within 60 s or a program ends; the message has the end of its log
+     * @throws IllegalStateException if a process exits or the API is not ready within 60 s; the message includes the
+     *     end of the log
      */
     public void start() {
         Child store = processes.start(command("etcd", etcdArguments()));
@@ -167,24 +167,24 @@ public final class ApiServer implements AutoCloseable {
         awaitReady(store, server);
     }
 
-    /** Stops both programs, and kills them if that takes more than 2 s; the data stays. Clients see their connections end. */
+    /** Stops both processes, killing them after 2 s, and keeps the data. Clients lose their connections. */
     public void stop() {
         apiServer.ifPresent(child -> child.stop(STOP_LIMIT));
         etcd.ifPresent(child -> child.stop(STOP_LIMIT));
     }
 
-    /** Ends both programs at once, as a power cut would; the data stays. */
+    /** Kills both processes, as a power failure would, and keeps the data. */
     public void kill() {
         apiServer.ifPresent(Child::kill);
         etcd.ifPresent(Child::kill);
     }
 
-    /** Copies all its data, as a snapshot of etcd does. While it is stopped. */
+    /** Copies etcd's data, like a snapshot. Call it while the server is stopped. */
     public StoreCopy copyStore() {
         return StoreCopy.of(storeFolder());
     }
 
-    /** Puts back what it had when the copy was made. While it is stopped. */
+    /** Restores etcd's data from a copy. Call it while the server is stopped. */
     public void restoreStore(StoreCopy copy) {
         copy.putBack(storeFolder());
     }
@@ -200,12 +200,12 @@ public final class ApiServer implements AutoCloseable {
         return folder.resolve("etcd");
     }
 
-    /** Whether it answers that it is ready, now. */
+    /** Returns whether the server currently reports that it is ready. */
     public boolean isReady() {
         return certificate().isPresent() && Readiness.ask(client());
     }
 
-    /** A client of this JVM that may do everything. Outlives restarts of the server; closed with it. */
+    /** Returns the shared administrator client, which survives server restarts and is closed with the server. */
     public synchronized KubernetesClient client() {
         if (client.isEmpty()) {
             client = Optional.of(newClient(ADMIN));
@@ -213,46 +213,46 @@ public final class ApiServer implements AutoCloseable {
         return client.get();
     }
 
-    /** A new client of this JVM; the caller closes it. */
+    /** Creates a client, which the caller must close. */
     public KubernetesClient newClient(String user) {
         Config config = Config.fromKubeconfig(kubeconfigText(endpoint.hostUrl(), user));
-        // A test that stops the API server wants to see that, not a client that goes on trying for it.
+        // Disable retries, so that a test that stops the API server sees the failure.
         config.setRequestRetryBackoffLimit(0);
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
-    /** A kubeconfig file of the administrator for this machine's own programs, as {@code kubectl --kubeconfig FILE}. */
+    /** Returns the administrator's kubeconfig file for tools on the host, as in {@code kubectl --kubeconfig FILE}. */
     public Path kubeconfig() {
         return kubeconfig("kubeconfig", endpoint.hostUrl(), ADMIN);
     }
 
-    /** A kubeconfig file for a program on the segment (or, without one, on this machine). */
+    /** Returns a kubeconfig file for a process on the segment, or on the host if there is no segment. */
     public Path kubeconfig(String user) {
         // A colon in KUBECONFIG separates files.
         return kubeconfig("kubeconfig-" + user.replace(':', '-'), endpoint.segmentUrl(), user);
     }
 
-    /** What a program on the segment finds in its environment as in a Pod, with the token and the authority as files: no kubeconfig to parse. */
+    /** Returns a Pod-like environment for a process on the segment, with token and CA files instead of a kubeconfig. */
     public Map<String, String> podEnvironment(String user) {
         URI server = URI.create(endpoint.segmentUrl());
         Path token = written("token-" + user.replace(':', '-'), user(user).token());
         return Map.of(
-                // As kubelets write it: an IPv6 address without the brackets of a URL.
+                // Like the kubelet, write an IPv6 address without brackets.
                 "KUBERNETES_SERVICE_HOST", server.getHost().replaceAll("[\\[\\]]", ""),
                 "KUBERNETES_SERVICE_PORT", Integer.toString(server.getPort()),
                 "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN", token.toString(),
                 "KUBERNETES_CERTS_CA_FILE", certificateFile().toString(),
-                // Neither the user's own nor that of the shell.
+                // Ignore the user's kubeconfig and the one that the shell names.
                 "KUBERNETES_AUTH_TRYKUBECONFIG", "false",
                 "KUBECONFIG", "");
     }
 
-    /** Has the certificate of the authority that signed the server's own (PEM); made at the first start. */
+    /** Returns the PEM file that contains the server's CA certificate. The first start creates it. */
     public Path certificateFile() {
         return folder.resolve("apiserver.crt");
     }
 
-    /** Signs tokens of service accounts (PEM). */
+    /** Returns the PEM key that signs service account tokens. */
     public Path serviceAccountKey() {
         return folder.resolve("service-account.key");
     }
@@ -262,52 +262,52 @@ public final class ApiServer implements AutoCloseable {
         return new Manifests(client());
     }
 
-    /** What a user has asked so far; empty unless the builder was told to have it written down. */
+    /** Returns a user's requests so far. The server must have been built with {@link Builder#audited}. */
     public List<AuditLog.Request> audit(String user) {
         return AuditLog.read(folder, user);
     }
 
-    /** The same, counted. */
+    /** Counts a user's requests by verb and resource. */
     public RequestKinds requestsOf(String user) {
         return RequestKinds.of(audit(user));
     }
 
-    /** How many writing requests it has answered since it started. */
+    /** Returns the number of write requests since the server started. */
     public RequestCounts requests() {
         return RequestCounts.read(client());
     }
 
-    /** The version of Kubernetes without the 1 before it. */
+    /** Returns the minor version of Kubernetes, such as 34 for 1.34. */
     public int minorVersion() {
         return Integer.parseInt(client().getKubernetesVersion().getMinor());
     }
 
-    /** What it adds to an address in a Service's status that has no {@code ipMode}: {@code VIP} since Kubernetes 1.30, nothing before. */
+    /** Returns the default {@code ipMode} in a Service's status: {@code VIP} since Kubernetes 1.30, otherwise empty. */
     public String usualIpMode() {
         return minorVersion() < 30 ? "" : "VIP";
     }
 
-    /** How many changes its store has had so far: each write of any object adds one. Costs next to nothing to ask. */
+    /** Returns the current resourceVersion, which every write to any object increments. The request is cheap. */
     public long revision() {
-        // Events are the objects that the server keeps no cache of, so that the store itself is asked.
+        // Events have no watch cache, so this request reads from etcd.
         String answer = client().raw("/api/v1/namespaces/default/events?limit=1");
         EventList list = client().getKubernetesSerialization().unmarshal(answer, EventList.class);
         return Long.parseLong(list.getMetadata().getResourceVersion());
     }
 
-    /** The URL by which this machine's own programs reach it. */
+    /** Returns the server's URL for processes on the host. */
     public String url() {
         return endpoint.hostUrl();
     }
 
-    /** Stops everything and, if it was started on its own, ends its run. */
+    /** Stops the server, and ends its run if it has its own. */
     @Override
     public void close() {
         release();
         ownRun.ifPresent(Run::close);
     }
 
-    /** What is left afterwards are files of the run. Not an orderly stop: nobody reads the data again. */
+    /** Kills the processes, because the data is never read again. Only the run's files remain. */
     private synchronized void release() {
         closeClient();
         kill();
@@ -342,7 +342,7 @@ public final class ApiServer implements AutoCloseable {
                 "--listen-peer-urls=" + peers,
                 "--initial-advertise-peer-urls=" + peers,
                 "--initial-cluster=default=" + peers,
-                // Nobody needs this data after the machine has crashed.
+                // The data need not survive a machine crash.
                 "--unsafe-no-fsync");
     }
 
@@ -353,7 +353,7 @@ public final class ApiServer implements AutoCloseable {
                 "--bind-address=" + endpoint.bindAddress(),
                 "--advertise-address=" + endpoint.advertisedAddress(),
                 "--secure-port=" + endpoint.port(),
-                // It makes its certificate itself, once, and finds it again at the next start.
+                // The server generates its certificate on the first start and then reuses it.
                 "--cert-dir=" + folder,
                 "--token-auth-file=" + folder.resolve("tokens.csv"),
                 "--service-account-issuer=https://kubernetes.default.svc",
@@ -369,7 +369,8 @@ public final class ApiServer implements AutoCloseable {
                                 "--kubelet-preferred-address-types=InternalIP")
                         : List.of(
                                 "--authorization-mode=RBAC",
-                                // It wants a service account in each namespace, which a controller-manager would make.
+                                // This plugin requires a service account in each namespace, which only a controller
+                                // manager creates.
                                 "--disable-admission-plugins=ServiceAccount"));
         if (!binaries.etcdReportsWatchProgress()) {
             // Otherwise a watch without a resourceVersion fails with status 500.
@@ -387,7 +388,7 @@ public final class ApiServer implements AutoCloseable {
 
     private void awaitReady(Child store, Child server) {
         boolean inTime = Await.until(READY_LIMIT, () -> !store.isAlive() || !server.isAlive() || isReady());
-        // The store first: without it the server ends as well.
+        // Check etcd first, because kube-apiserver also exits without it.
         for (Child child : List.of(store, server)) {
             if (!child.isAlive() || !inTime) {
                 String state = child.isAlive() ? "is not ready after " + READY_LIMIT.toSeconds() + " s" : "has ended";
@@ -409,7 +410,7 @@ public final class ApiServer implements AutoCloseable {
 
     private Path written(String name, String text) {
         try {
-            // Whole or not at all: a program that was started before may be reading it.
+            // Replace the file atomically, because a running process may be reading it.
             Path written = Files.writeString(Files.createTempFile(folder, name, ""), text);
             return Files.move(written, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -428,10 +429,10 @@ public final class ApiServer implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no user " + name + ", only " + users.keySet()));
     }
 
-    /** The certificate with that of the authority which signed it; empty until the first start has made it. */
+    /** Returns the serving and CA certificates, or empty until the first start has created them. */
     private Optional<byte[]> certificate() {
         try {
-            // It may be read while it is being written.
+            // The file may be only partly written.
             byte[] pem = Files.readAllBytes(certificateFile());
             boolean whole = new String(pem, StandardCharsets.US_ASCII).trim().endsWith("-----END CERTIFICATE-----");
             return whole ? Optional.of(pem) : Optional.empty();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the API server writes down of requests: who asked for what, and whether it was allowed. */
+/** Configures and reads the API server's audit log, which records each request with its user and result. */
 public final class AuditLog {
     private static final String FILE = "audit.log";
     private static final String POLICY = "audit-policy.yaml";
@@ -17,13 +17,13 @@ public final class AuditLog {
     private AuditLog() {}
 
     /**
-     * A request about objects.
+     * A resource request.
      *
-     * @param verb as RBAC has it
-     * @param group of the API; empty = the core's
-     * @param resource plural, with its subresource as {@code services/status}
-     * @param name of the object; empty = none in particular
-     * @param code of the answer; 403 = denied
+     * @param verb the RBAC verb
+     * @param group the API group, or empty for the core group
+     * @param resource the plural name and any subresource, such as {@code services/status}
+     * @param name the object's name, or empty for a collection
+     * @param code the response status; 403 means denied
      */
     public record Request(String verb, String group, String resource, String name, int code) {}
 
@@ -51,7 +51,7 @@ public final class AuditLog {
         try {
             for (String line : Files.readAllLines(folder.resolve(FILE))) {
                 if (!line.contains(user)) {
-                    continue; // most are about others, and parsing takes long
+                    continue; // skip other users' lines without the cost of parsing them
                 }
                 JsonNode event = mapper.readTree(line);
                 if (event.at("/user/username").asText().equals(user) && event.has("objectRef")) {

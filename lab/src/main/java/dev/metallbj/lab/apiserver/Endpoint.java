@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Where etcd and kube-apiserver listen, and how they are reached.
+ * The addresses of etcd and kube-apiserver.
  *
- * @param namespace they run in; empty: this JVM's
- * @param bindAddress kube-apiserver listens here
- * @param advertisedAddress its certificate and the cluster's members name it by
- * @param port of kube-apiserver
- * @param etcdPort on the loopback address; the next one is for etcd's peers, which there are none of
- * @param hostUrl by which this machine's own programs reach it, this JVM too
- * @param segmentUrl by which programs on the segment reach it; the same as {@code hostUrl} where there is no segment
- * @param relay between the two; empty where there is no segment
+ * @param namespace their network namespace, or empty for this JVM's
+ * @param bindAddress the address that kube-apiserver listens on
+ * @param advertisedAddress the address in its certificate, which cluster members use
+ * @param port kube-apiserver's port
+ * @param etcdPort etcd's client port on loopback; the next port is its unused peer port
+ * @param hostUrl the URL for processes on the host, including this JVM
+ * @param segmentUrl the URL for processes on the segment, or {@code hostUrl} if there is no segment
+ * @param relay forwards from the host to the segment; empty if there is no segment
  */
 record Endpoint(
         Optional<Namespace> namespace,
@@ -35,26 +35,25 @@ record Endpoint(
 
     private static final int SEGMENT_PORT = 6443;
     private static final int SEGMENT_ETCD_PORT = 2379;
-    // Below the range that the kernel gives to outgoing connections (32768 on), so that the port is still free at the
-    // next start.
+    // Stay below the ephemeral port range (from 32768), so that the port is still free after a restart.
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 30_000;
 
-    /** Free ports of this machine's loopback address. */
+    /** Chooses free ports on loopback. */
     static Endpoint onLoopback() {
         int port = freePorts(1);
         String url = "https://127.0.0.1:" + port;
         return new Endpoint(Optional.empty(), "127.0.0.1", "127.0.0.1", port, freePorts(2), url, url, Optional.empty());
     }
 
-    /** The control plane's address of a segment, and a relay to it from this machine. */
+    /** Uses the segment's control plane address, and starts a relay to it from the host. */
     static Endpoint on(Segment segment) {
         String address = segment.controlPlane().ip();
         boolean isV4 = !address.contains(":");
         Namespace namespace = segment.namespace();
         try {
             Relay relay = Relay.start(namespace, new InetSocketAddress(address, SEGMENT_PORT));
-            // Bound to every address, its certificate is for "localhost" too, which is what the relay's clients see.
+            // With a wildcard bind address, the certificate also covers "localhost", which the relay's clients use.
             return new Endpoint(
                     Optional.of(namespace),
                     isV4 ? "0.0.0.0" : "::",
@@ -69,7 +68,7 @@ record Endpoint(
         }
     }
 
-    /** The first of {@code count} ports in a row that nobody listens on. */
+    /** Returns the first of {@code count} consecutive free ports. */
     private static int freePorts(int count) {
         for (int attempt = 0; attempt < 100; attempt++) {
             int first = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT - count);

@@ -16,7 +16,7 @@ import java.util.Base64;
  * @param publicKey X.509 SubjectPublicKeyInfo
  */
 record Keys(Path privateKey, Path publicKey) {
-    /** Makes a new pair in {@code folder}. */
+    /** Generates a key pair in {@code folder}. */
     static Keys create(Path folder) throws IOException {
         KeyPair pair = generate();
         Keys keys = new Keys(folder.resolve("service-account.key"), folder.resolve("service-account.pub"));

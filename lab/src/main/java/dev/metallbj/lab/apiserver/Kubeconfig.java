@@ -1,14 +1,14 @@
 package dev.metallbj.lab.apiserver;
 
-/** The text of a kubeconfig file with one cluster and one user. */
+/** Generates a kubeconfig with one cluster and one user. */
 final class Kubeconfig {
     private Kubeconfig() {}
 
     /**
-     * As kubectl and every client library read it.
+     * Returns the kubeconfig as YAML.
      *
-     * @param server URL
-     * @param certificateAuthority PEM, base64
+     * @param server the API server's URL
+     * @param certificateAuthority the CA certificate as Base64-encoded PEM
      */
     static String text(String server, String certificateAuthority, User user) {
         return """

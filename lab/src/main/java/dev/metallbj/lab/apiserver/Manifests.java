@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Applies YAML as {@code kubectl apply -f FILE -n NAMESPACE} does: every field goes to the API server as it is written, whatever classes
- * this project has for its kind. Server-side apply. Any thread.
+ * Applies YAML with server-side apply, like {@code kubectl apply -f FILE -n NAMESPACE}. Every field is sent as written,
+ * regardless of this project's classes for the kind. Thread-safe.
  */
 public final class Manifests {
     private static final Pattern DOCUMENT_END = Pattern.compile("(?m)^---.*$");
@@ -46,13 +46,14 @@ public final class Manifests {
     }
 
     /**
-     * Applies each object of a text, in order.
+     * Applies each object in order.
      *
-     * @param yaml one document or more
-     * @param namespace of objects that name none, as {@code kubectl -n}
-     * @param substitutions literal texts that are replaced first
-     * @return the objects as the API server returned them
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException if it refuses one; those before are applied
+     * @param yaml one or more documents
+     * @param namespace the default namespace, as in {@code kubectl -n}
+     * @param substitutions literal strings to replace first
+     * @return the objects that the API server returned
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server rejects an object; the earlier
+     *     ones stay applied
      */
     public List<GenericKubernetesResource> applyText(String yaml, String namespace, Map<String, String> substitutions) {
         List<GenericKubernetesResource> applied = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class Manifests {
         return applied;
     }
 
-    /** Deletes each object of a file; those that are not there count as deleted. */
+    /** Deletes each object in a file, ignoring those that do not exist. */
     public void delete(Path file, String namespace, Map<String, String> substitutions) {
         try {
             for (GenericKubernetesResource object : parse(Files.readString(file), substitutions)) {
@@ -76,7 +77,7 @@ public final class Manifests {
         }
     }
 
-    /** Makes a namespace unless it exists. */
+    /** Creates a namespace unless it exists. */
     public void createNamespace(String name) {
         client.namespaces()
                 .resource(new NamespaceBuilder()
@@ -87,7 +88,7 @@ public final class Manifests {
                 .patch(APPLY);
     }
 
-    /** Applies every YAML file of a folder, all CustomResourceDefinitions, and waits until the API server serves them. */
+    /** Applies the CRDs in a directory's YAML files, and waits until they are established. */
     public void installCrds(Path folder) {
         List<String> names = new ArrayList<>();
         for (Path file : yamlFiles(folder)) {
@@ -129,7 +130,7 @@ public final class Manifests {
         List<GenericKubernetesResource> objects = new ArrayList<>();
         for (String document : DOCUMENT_END.split(text)) {
             if (hasContent(document)) {
-                // The marker again: without it, what begins with a brace would be taken for JSON.
+                // Restore the marker, or a document that begins with a brace would be parsed as JSON.
                 objects.add(client.getKubernetesSerialization()
                         .unmarshal("---\n" + document, GenericKubernetesResource.class));
             }
@@ -137,7 +138,7 @@ public final class Manifests {
         return objects;
     }
 
-    /** A document may be empty but for comments. */
+    /** A document may contain only comments. */
     private static boolean hasContent(String document) {
         return document.lines()
                 .anyMatch(line -> !line.isBlank() && !line.stripLeading().startsWith("#"));

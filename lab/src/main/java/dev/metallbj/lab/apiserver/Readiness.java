@@ -3,7 +3,7 @@ package dev.metallbj.lab.apiserver;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** Asks the API server whether it is ready: all its start hooks have run, the roles of RBAC are made. */
+/** Probes whether the API server is ready, which means that its startup hooks have created the RBAC roles. */
 final class Readiness {
     private Readiness() {}
 

@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How many writing requests an API server has answered since it started, by its own count ({@code apiserver_request_total}): whatever a client
- * says about itself, this is what it did. Refused requests count too. Reading it takes the server some milliseconds of CPU.
+ * The write requests since an API server started, including rejected ones. They come from the server's own
+ * {@code apiserver_request_total}, so they do not depend on what a client reports. A read costs the server a few
+ * milliseconds of CPU time.
  */
 public final class RequestCounts {
     private static final Pattern WRITE = Pattern.compile(
@@ -24,16 +25,16 @@ public final class RequestCounts {
         this.cpuSeconds = cpuSeconds;
     }
 
-    /** As of now. */
+    /** Scrapes the server's metrics. */
     static RequestCounts read(KubernetesClient client) {
         return parse(client.raw("/metrics"));
     }
 
-    /** Reads what a scrape answered (Prometheus text format 0.0.4). */
+    /** Parses a scrape in the Prometheus text format 0.0.4. */
     static RequestCounts parse(String scrape) {
         Map<String, Long> writes = new HashMap<>();
         double cpuSeconds = 0;
-        // A scrape has some ten thousand lines, of which these are a few.
+        // Match prefixes first, because only a few of the roughly ten thousand lines are relevant.
         for (int line = 0; line < scrape.length(); line = end(scrape, line) + 1) {
             if (scrape.startsWith("apiserver_request_total{", line)) {
                 Matcher write = WRITE.matcher(scrape.substring(line, end(scrape, line)));
@@ -59,21 +60,21 @@ public final class RequestCounts {
     }
 
     /**
-     * Requests that created, changed or deleted something.
+     * Returns the number of requests that create, update or delete a resource.
      *
-     * @param resource in the plural, as {@code services}
-     * @param subresource as {@code status}; empty = the object itself
+     * @param resource the plural name, such as {@code services}
+     * @param subresource for example {@code status}, or empty for the object itself
      */
     public long writes(String resource, String subresource) {
         return writes.getOrDefault(key(resource, subresource), 0L);
     }
 
-    /** What the server's process has used of the CPU since its start. */
+    /** Returns the CPU time that the server has used since it started. */
     public double cpuSeconds() {
         return cpuSeconds;
     }
 
-    /** What has been added since then. */
+    /** Returns the difference from an earlier reading. */
     public RequestCounts since(RequestCounts earlier) {
         Map<String, Long> added = new HashMap<>(writes);
         earlier.writes.forEach((key, count) -> added.merge(key, -count, Long::sum));

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How many requests one user made, by verb and resource, as the API server wrote them down. A watch is left out: it is one long request, and written
- * down twice. Immutable.
+ * One user's requests in the audit log, counted by verb and resource. Watches are omitted, because each is one long
+ * request that is logged twice. Immutable.
  *
- * @param counts by {@code VERB RESOURCE}, as {@code delete servicel2statuses}, in the order of these texts
+ * @param counts sorted by key, such as {@code delete servicel2statuses}
  */
 public record RequestKinds(Map<String, Integer> counts) {
-    /** Of all these requests. */
+    /** Counts the requests. */
     static RequestKinds of(List<AuditLog.Request> requests) {
         Map<String, Integer> counts = new TreeMap<>();
         for (AuditLog.Request request : requests) {
@@ -22,7 +22,7 @@ public record RequestKinds(Map<String, Integer> counts) {
         return new RequestKinds(counts);
     }
 
-    /** What has been added since then. */
+    /** Returns the difference from an earlier count. */
     public RequestKinds since(RequestKinds earlier) {
         Map<String, Integer> added = new TreeMap<>(counts);
         earlier.counts.forEach((kind, count) -> added.merge(kind, -count, Integer::sum));
@@ -31,16 +31,15 @@ public record RequestKinds(Map<String, Integer> counts) {
     }
 
     /**
-     * Of one kind.
+     * Returns the number of requests of one kind.
      *
-     * @param verb as RBAC has it
-     * @param resource plural, with its subresource as {@code services/status}
+     * @param verb the RBAC verb
+     * @param resource the plural name and any subresource, such as {@code services/status}
      */
     public int count(String verb, String resource) {
         return counts.getOrDefault(verb + " " + resource, 0);
     }
 
-    /** Of all kinds. */
     public int total() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
     }

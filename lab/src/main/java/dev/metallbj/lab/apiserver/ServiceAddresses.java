@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
-/** The addresses that a Service has, by its status. */
+/** Reads the external IPs in a Service's status. */
 public final class ServiceAddresses {
     private ServiceAddresses() {}
 
-    /** In their order; none while it has none. */
+    /** Returns the IPs in order, or an empty list if the Service is pending. */
     public static List<String> of(Service service) {
         var status = service.getStatus();
         return status == null || status.getLoadBalancer() == null
@@ -19,7 +19,7 @@ public final class ServiceAddresses {
                         .toList();
     }
 
-    /** Now, of one that exists. */
+    /** Fetches the current IPs of a Service, which must exist. */
     public static List<String> of(KubernetesClient client, String namespace, String name) {
         return of(client.services().inNamespace(namespace).withName(name).require());
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Lends one API server, with our CRDs installed, to the test classes of a JVM in turn. Starting one takes about five
+ * Lends one API server, with the CRDs installed, to the test classes of a JVM in turn. Starting one takes about five
  * CPU seconds, and resetting it takes a fraction of one.
  *
  * <p>Each borrower gets a server without the objects of earlier borrowers. Resource versions and the server's metrics

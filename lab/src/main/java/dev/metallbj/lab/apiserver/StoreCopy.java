@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The data of an etcd that did not run, in a folder beside it. */
+/** A copy of the data directory of a stopped etcd, stored next to the original. */
 public final class StoreCopy {
     private final Path copy;
 
@@ -37,7 +37,9 @@ public final class StoreCopy {
         }
     }
 
-    /** @param target exists and is empty */
+    /**
+     * @param target an existing, empty directory
+     */
     private static void copyInto(Path target, Path source) throws IOException {
         for (Path file : inside(source).sorted().toList()) {
             Files.copy(file, target.resolve(source.relativize(file)));

@@ -3,17 +3,17 @@ package dev.metallbj.lab.apiserver;
 import java.util.List;
 
 /**
- * Who may log in, by a token.
+ * A user that authenticates with a static token.
  *
- * @param name as RBAC subjects name it
- * @param groups as RBAC subjects name them
- * @param token secret only between the processes of one run
+ * @param name the name in RBAC subjects
+ * @param groups the groups in RBAC subjects
+ * @param token valid only within one run
  */
 record User(String name, List<String> groups, String token) {
-    /** May do everything: this group needs no role. */
+    /** This group has all permissions without any role. */
     static final String ADMIN_GROUP = "system:masters";
 
-    /** A line of the file for --token-auth-file. */
+    /** Returns the user's line in the file of {@code --token-auth-file}. */
     String tokenLine() {
         return token + "," + name + "," + name + ",\"" + String.join(",", groups) + "\"\n";
     }

@@ -1,8 +1,8 @@
 /**
- * A real Kubernetes API: etcd and kube-apiserver as child processes, and what one does with them: clients, tokens, manifests.
+ * Runs etcd and kube-apiserver as child processes, and provides clients, tokens and manifests for them.
  *
- * <p>Owns these two processes, their data and their keys. {@code start} and {@code stop} from one thread; clients from any. Not pure.
- * Knows nothing of MetalLB. Source: the help texts of etcd 3.6 and kube-apiserver 1.34.
+ * <p>This package owns the two processes, their data and their keys. Call {@code start} and {@code stop} from one
+ * thread; clients are thread-safe. It does not depend on MetalLB. The flags follow etcd 3.6 and kube-apiserver 1.34.
  */
 @NullMarked
 package dev.metallbj.lab.apiserver;

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The files of the repository that are written from others: in the chart its CRDs, the lists of known keys and of defaults, and the table of values;
- * beside it the plain manifests. {@code make chart} writes them, a test checks that they are fresh.
+ * Generates the chart's CRDs, known keys, defaults and values table, and the plain manifests. {@code make chart} runs
+ * it, and a test checks that the files are up to date.
  */
 public final class ChartFiles {
     private static final String NAMESPACE = "metallb-system";
@@ -34,11 +34,11 @@ public final class ChartFiles {
         this.helm = helm;
     }
 
-    /** Writes all that differ. */
+    /** Writes the files that changed. */
     public static void main(String[] arguments) throws IOException {
         Path home = Files.createTempDirectory("helm");
         Path root = ProjectFiles.root();
-        // In this order: what is rendered has the CRDs and the known keys in it.
+        // Generate the chart's files first, because rendering uses the CRDs and the known keys.
         ChartFiles files = new ChartFiles(Helm.without(home));
         write(root, files.insideTheChart());
         write(root, files.manifests());
@@ -59,7 +59,7 @@ public final class ChartFiles {
         }
     }
 
-    /** Text by path below the project's folder: the chart's own. */
+    /** Returns the content of the chart's generated files, by path relative to the project root. */
     public Map<String, String> insideTheChart() {
         Map<String, String> files = new TreeMap<>();
         Schema schema = Schema.read(chart.resolve("values.schema.json"));
@@ -75,7 +75,7 @@ public final class ChartFiles {
         return files;
     }
 
-    /** Text by path: the plain manifests with their kustomization. */
+    /** Returns the plain manifests and their kustomization, by path. */
     public Map<String, String> manifests() {
         String rendered = helm.run(
                 "template", "metallb", chart.toString(), "--namespace", NAMESPACE, "--no-hooks", "--include-crds");
@@ -111,7 +111,7 @@ public final class ChartFiles {
                         .collect(joining());
     }
 
-    /** Without what only a release of Helm's means. */
+    /** Removes the comments, labels and annotations that apply only to a Helm release. */
     private static String plain(String rendered) {
         return rendered.lines()
                 .filter(line ->
@@ -158,7 +158,7 @@ public final class ChartFiles {
         }
     }
 
-    /** A value as the table shows it: JSON, cut where it is long. */
+    /** Formats a value as JSON for the table. */
     static String json(Object value) {
         try {
             return new ObjectMapper().writeValueAsString(value);

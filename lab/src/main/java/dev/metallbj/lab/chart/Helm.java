@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A real helm with a home of its own, so that it reads and changes nothing of the user's. Any thread; the caller waits until it has ended. */
+/**
+ * Runs Helm with its own home directory, isolated from the user's configuration. Thread-safe; calls block until Helm
+ * exits.
+ */
 public final class Helm {
     private static final long LIMIT_SECONDS = 180;
 
@@ -27,30 +30,30 @@ public final class Helm {
     }
 
     /**
-     * What helm said.
+     * The result of a Helm command.
      *
-     * @param code 0 = it worked
+     * @param code the exit code
      * @param output standard output
      * @param errors standard error
      */
     public record Answer(int code, String output, String errors) {}
 
     /**
-     * For rendering: it may talk to no cluster.
+     * Returns a Helm without cluster access, for rendering.
      *
-     * @param home a folder for what helm keeps
-     * @throws IllegalStateException if helm can neither be found nor built; the message says why
+     * @param home a directory for Helm's files
+     * @throws IllegalStateException if Helm can be neither found nor installed
      */
     public static Helm without(Path home) {
         return new Helm(find(), home, Optional.empty());
     }
 
-    /** For a cluster. Commands that wait may take three minutes. */
+    /** Returns a Helm for a cluster. Commands time out after three minutes. */
     public static Helm of(Path home, Path kubeconfig) {
         return new Helm(find(), home, Optional.of(kubeconfig));
     }
 
-    /** Helm 4 for a cluster, which applies on the server's side unless the release was made otherwise. */
+    /** Returns Helm 4 for a cluster. It uses server-side apply, unless the release was installed without it. */
     public static Helm four(Path home, Path kubeconfig) {
         return new Helm(find("--v4"), home, Optional.of(kubeconfig));
     }
@@ -60,15 +63,15 @@ public final class Helm {
         return BuildScript.run("lab/helm/build.sh", version).resolve("helm");
     }
 
-    /** The file, as for a person who goes on with it. */
+    /** Returns the path of the executable. */
     public Path program() {
         return program;
     }
 
     /**
-     * Runs helm.
+     * Runs Helm and returns its standard output.
      *
-     * @throws IllegalStateException if it ends with another code than 0; the message has what it printed
+     * @throws IllegalStateException if the exit code is not 0; the message includes standard error
      */
     public String run(String... arguments) {
         Answer answer = ask(arguments);
@@ -79,7 +82,7 @@ public final class Helm {
         return answer.output;
     }
 
-    /** Runs helm, whatever comes of it. */
+    /** Runs Helm and returns the result, even if it fails. */
     public Answer ask(String... arguments) {
         List<String> argv = new ArrayList<>(List.of(program.toString()));
         argv.addAll(List.of(arguments));
@@ -113,7 +116,7 @@ public final class Helm {
                         kubeconfig
                                 .map(Path::toString)
                                 .orElse(home.resolve("none").toString()),
-                // Its own folder of programs first: helm asks nobody else.
+                // Helm runs no other tools, so the system's directory is enough.
                 "PATH",
                         Commands.find("true")
                                 .map(Path::getParent)

@@ -10,33 +10,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The chart's {@code values.schema.json}: which keys there are, and what they mean. */
+/** The keys in the chart's {@code values.schema.json}, with their types and descriptions. */
 final class Schema {
 
-    /** What becomes of a key. */
+    /** How the chart treats a key. */
     enum Effect {
-        /** Has keys of its own, which are checked. */
+        /** The key has nested keys, which are checked. */
         GROUP,
-        /** Does something; what is in it is free. */
+        /** The key has an effect. Its content is not checked for unknown keys. */
         USED,
-        /** Accepted, because MetalLB's charts have it, and without effect. */
+        /** The key is accepted for compatibility with MetalLB's charts, but has no effect. */
         NONE,
-        /** The same, and nobody misses it: what it was about does not exist any more. */
+        /** Like {@link #NONE}, but the feature that the key configured no longer exists. */
         GONE
     }
 
     /**
-     * A key.
+     * A key in the schema.
      *
-     * @param effect what becomes of it
-     * @param type as the schema has it, without {@code null}
-     * @param description a sentence or more
+     * @param type the JSON type, without {@code null}
      */
     record Key(Effect effect, String type, String description) {}
 
     private final TreeMap<String, Key> keys = new TreeMap<>();
 
-    /** @throws UncheckedIOException when it cannot be read */
+    /**
+     * @throws UncheckedIOException if the file cannot be read
+     */
     static Schema read(Path file) {
         try {
             Schema schema = new Schema();
@@ -68,7 +68,7 @@ final class Schema {
         return type.isArray() ? type.get(0).asText() : type.asText();
     }
 
-    /** By path, in alphabetical order. */
+    /** Returns the keys, sorted by path. */
     Map<String, Key> keys() {
         return keys;
     }

@@ -3,12 +3,14 @@ package dev.metallbj.lab.chart;
 import java.util.Map;
 import java.util.Optional;
 
-/** The chart's README: a table of every key, with its default and its meaning. */
+/** Generates the chart's README, with a table of every key, its default and its description. */
 final class ValuesTable {
     private final Schema schema;
     private final Map<String, Object> defaults;
 
-    /** @param defaults as {@code values.yaml} has them */
+    /**
+     * @param defaults the content of {@code values.yaml}
+     */
     ValuesTable(Schema schema, Map<String, Object> defaults) {
         this.schema = schema;
         this.defaults = defaults;

@@ -1,7 +1,6 @@
 /**
- * The Helm chart: rendering and installing it with a real helm, and what is written from it (the table of its values, plain manifests).
- *
- * <p>Owns: where helm is, and the folder it works in. Any thread. Source: {@code helm/metallb}.
+ * Renders and installs the chart in {@code helm/metallb} with Helm, and generates its values table and the plain
+ * manifests. Thread-safe.
  */
 @NullMarked
 package dev.metallbj.lab.chart;

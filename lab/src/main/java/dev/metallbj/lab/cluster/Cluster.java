@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A Kubernetes cluster on one machine: a control plane, nodes with real kubelets, and a client, all on one segment.
+ * A real Kubernetes cluster on one machine: a control plane, nodes with kubelets, and a client on one segment.
  *
- * <p>Needs what {@link ClusterRequirements} checks. Everything is removed on {@link #close}, when the start fails, on Ctrl-C, and after a
- * {@code kill -9} by the next run of the lab. Any thread, unless the part says otherwise.
+ * <p>{@link ClusterRequirements} lists the prerequisites. Everything is removed on {@link #close}, after a failed start
+ * and on Ctrl-C. After a {@code kill -9}, the next lab run removes it. Thread-safe, unless a part documents otherwise.
  */
 public final class Cluster implements AutoCloseable {
-    /** Of a user's program that answers its node's name over HTTP on port 8080. */
+    /** The image of a sample application that responds with its node's name over HTTP on port 8080. */
     public static final String ECHO_IMAGE = "localhost/metallb-java-lab/echo:1";
 
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
@@ -68,18 +68,18 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Builds one; takes 10 to 30 s where the programs are in the cache, some minutes where not.
+     * Starts a cluster, which takes 10 to 30 s if the binaries are cached and a few minutes otherwise.
      *
-     * @param nodes how many, 1 to 20; they are called node-a, node-b and so on
-     * @param images OCI archives that every node gets, besides the lab's own
-     * @param progress is told each step when it begins
-     * @throws IllegalStateException if this machine lacks something, or a part does not start; nothing is left then
+     * @param nodes the number of nodes, from 1 to 20; they are named node-a, node-b and so on
+     * @param images OCI archives to import on every node, in addition to the lab's own
+     * @param progress notified at the beginning of each step
+     * @throws IllegalStateException if a prerequisite is missing or a part fails to start; everything is removed
      */
     public static Cluster start(int nodes, List<Path> images, Consumer<String> progress) {
         return start(nodes, true, images, progress);
     }
 
-    /** The same, where machines, Pods and Services have IPv6 addresses only. */
+    /** Like {@link #start(int, List, Consumer)}, but hosts, Pods and Services have only IPv6 addresses. */
     public static Cluster startWithoutV4(int nodes, List<Path> images, Consumer<String> progress) {
         return start(nodes, false, images, progress);
     }
@@ -100,7 +100,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until a node says that it is ready; at most 90 s. */
+    /** Waits up to 90 s until a node is ready. */
     public void awaitReady(ClusterNode node) {
         boolean ready = Await.every(PACE, READY_LIMIT, () -> {
             controlPlane.check();
@@ -112,12 +112,12 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Whether a node is on, its kubelet has renewed its lease since then, and the API says that it is ready. */
+    /** Returns whether a node is powered on, has renewed its Lease since then, and has the Ready condition. */
     public boolean isReady(ClusterNode node) {
         return node.isOn() && renewedItsLease(node) && says(node, "Ready");
     }
 
-    /** What the API says of a node that was switched off stays for some seconds, the lease's time with it. */
+    /** A node's conditions and Lease stay in the API for a few seconds after it is powered off. */
     private boolean renewedItsLease(ClusterNode node) {
         Lease lease = kubernetes()
                 .leases()
@@ -138,44 +138,42 @@ public final class Cluster implements AutoCloseable {
                                 c.getType().equals(condition) && c.getStatus().equals("True"));
     }
 
-    /** Switches a node on again that was off, and waits until it is ready. */
+    /** Powers a node on again and waits until it is ready. */
     public void powerOn(ClusterNode node) {
         node.powerOn();
         node.awaitImages(READY_LIMIT);
         awaitReady(node);
     }
 
-    /** Its name and folder. */
+    /** Returns the run, which has the cluster's ID and directory. */
     public Run run() {
         return run;
     }
 
-    /** The Kubernetes API. */
     public ApiServer apiServer() {
         return controlPlane.apiServer();
     }
 
-    /** A client of the Kubernetes API that may do everything. */
+    /** Returns a Kubernetes client with administrator permissions. */
     public KubernetesClient kubernetes() {
         return apiServer().client();
     }
 
-    /** {@code kubectl}, as a person at this machine uses it. */
+    /** Returns {@code kubectl} with the administrator's kubeconfig. */
     public Kubectl kubectl() {
         return new Kubectl(programs.resolve("kubectl"), apiServer().kubeconfig());
     }
 
-    /** The wire. */
+    /** Returns the layer 2 network. */
     public Segment segment() {
         return segment;
     }
 
-    /** In order of their names. */
+    /** Returns the nodes, sorted by name. */
     public List<ClusterNode> nodes() {
         return List.copyOf(nodes);
     }
 
-    /** By name. */
     public ClusterNode node(String name) {
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
@@ -183,19 +181,19 @@ public final class Cluster implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no " + name + ", only " + nodes));
     }
 
-    /** The node that a MAC is of; empty if it is no node's. */
+    /** Finds the node that has a MAC address. */
     public Optional<ClusterNode> nodeWithMac(MacAddress mac) {
         return nodes.stream()
                 .filter(node -> node.host().portWithMac(mac.toString()).isPresent())
                 .findFirst();
     }
 
-    /** The machine that uses services. */
+    /** Returns the host that connects to Services. */
     public Client client() {
         return client;
     }
 
-    /** Ends every program and removes everything. May be repeated. */
+    /** Stops all processes and removes everything. Idempotent. */
     @Override
     public void close() {
         run.close();

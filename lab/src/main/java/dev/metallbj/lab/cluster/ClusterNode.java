@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A machine of the cluster that runs Pods: network, mount, process, host name and cgroup namespaces of its own, and in them containerd, kubelet and
- * kube-proxy. Switch on and off from one thread at a time.
+ * A node that runs containerd, kubelet and kube-proxy in its own network, mount, PID, UTS and cgroup namespaces. Power
+ * it on and off from one thread at a time.
  */
 public final class ClusterNode {
     private static final List<String> LOGS = List.of("containerd.log", "images.log", "kubelet.log", "kube-proxy.log");
@@ -44,12 +44,12 @@ public final class ClusterNode {
     }
 
     /**
-     * Switches a new node on: its programs start as far as they can without an API server.
+     * Powers on a new node. Its kubelet and kube-proxy wait for {@link #join}.
      *
-     * @param index from 0
-     * @param pods how they are addressed
-     * @param programs folder of the Kubernetes programs
-     * @param images OCI archives, imported at each start
+     * @param index the node's position, from 0
+     * @param pods the Pod address plan
+     * @param programs the directory of the Kubernetes binaries
+     * @param images OCI archives, which are imported on each start
      */
     static ClusterNode start(
             Host host, int index, PodNetwork pods, Processes processes, Path programs, List<Path> images) {
@@ -85,12 +85,12 @@ public final class ClusterNode {
         return processes.start(Command.of(host.name(), List.of(script)).withEnvironment(environment));
     }
 
-    /** The user that a node's kubelet is for the API server. */
+    /** Returns the user that a node's kubelet authenticates as. */
     static String user(String node) {
         return "system:node:" + node;
     }
 
-    /** Lets kubelet and kube-proxy start. */
+    /** Provides the kubeconfigs that kubelet and kube-proxy are waiting for. */
     void join(ApiServer apiServer) {
         give("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
         give("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
@@ -98,7 +98,7 @@ public final class ClusterNode {
 
     private void give(String name, Path file) {
         try {
-            // Whole or not at all: the node is waiting for it.
+            // Move the file atomically, because the node is polling for it.
             Path copy = Files.copy(file, folder.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
             Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -106,12 +106,12 @@ public final class ClusterNode {
         }
     }
 
-    /** Is there once this start has imported all images. */
+    /** Returns the marker file that the node creates after it has imported all images. */
     private Path imagesImported() {
         return folder.resolve("images-imported");
     }
 
-    /** Waits until all images are there. */
+    /** Waits until all images are imported. */
     void awaitImages(Duration limit) {
         Path done = imagesImported();
         if (!Await.until(limit, () -> Files.exists(done) || !machine.isAlive()) || !Files.exists(done)) {
@@ -120,35 +120,35 @@ public final class ClusterNode {
         }
     }
 
-    /** Of the machine and of the Node object. */
+    /** Returns the name of both the host and the Node object. */
     public String name() {
         return host.name();
     }
 
-    /** The machine on the segment. */
+    /** Returns the node's host on the segment. */
     public Host host() {
         return host;
     }
 
-    /** When it was last switched on. */
+    /** Returns when the node was last powered on. */
     Instant switchedOn() {
         return switchedOn;
     }
 
-    /** Its process 1, as the machine sees it: {@code nsenter} takes it. Only while it is on. */
+    /** Returns the host PID of the node's top process, for {@code nsenter}. Valid only while the node is on. */
     public long pid() {
         return machine.pid();
     }
 
-    /** Whether its programs run: false after a power cut, and when one of them has ended. */
+    /** Returns whether the node is running. It stops when it is powered off or one of its daemons exits. */
     public boolean isOn() {
         return machine.isAlive();
     }
 
     /**
-     * Sends a signal to the programs in its Pods whose command line has a word. Neither the API server nor the kubelet is told.
+     * Signals the node's processes whose command line contains a word, bypassing the API server and the kubelet.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if no process matches
      */
     public void signal(String word, Signal signal) {
         List<ProcessId> programs = ProcessHandle.of(machine.pid()).stream()
@@ -166,23 +166,23 @@ public final class ClusterNode {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
         } catch (IOException e) {
-            return ""; // it has ended
+            return ""; // the process has exited
         }
     }
 
-    /** A power cut: its link goes down, then everything that it runs is killed. */
+    /** Simulates a power failure: takes the link down, then kills all of the node's processes. */
     public void powerOff() {
         host.unplug();
         machine.kill();
     }
 
-    /** Power again: it starts with what its disk has. */
+    /** Boots the node again with the data on its disk. */
     public void powerOn() {
         host.plugIn();
         machine = start();
     }
 
-    /** The end of each of its programs' logs, for messages. */
+    /** Returns the end of each daemon's log, for error messages. */
     String logTails() {
         StringBuilder tails = new StringBuilder(machine.logTail(5));
         for (String log : LOGS) {

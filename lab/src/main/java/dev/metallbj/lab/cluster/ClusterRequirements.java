@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a machine must have for a {@link Cluster}, beyond {@link Requirements}. Any thread. */
+/** Checks the prerequisites of a {@link Cluster}, including those of {@link Requirements}. Thread-safe. */
 public final class ClusterRequirements {
-    /** Program, and the Debian package that has it. */
+    /** Maps each required command to its Debian package. */
     private static final Map<String, String> PROGRAMS = new TreeMap<>(Map.of(
             "containerd", "containerd",
             "ctr", "containerd",
@@ -22,7 +22,7 @@ public final class ClusterRequirements {
 
     private ClusterRequirements() {}
 
-    /** Why no cluster can be built here, with what would help; empty if one can. */
+    /** Returns the first missing prerequisite with a suggested fix, or empty if a cluster can run. */
     public static Optional<String> check() {
         return Requirements.check()
                 .or(ClusterRequirements::programs)

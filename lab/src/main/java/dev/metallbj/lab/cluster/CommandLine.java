@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program that may take long and talks to the API, as a person does. Any thread. */
+/** Runs a long-running command line tool, such as kubectl, with a timeout. Thread-safe. */
 public final class CommandLine {
     private CommandLine() {}
 
     /**
-     * Runs it and returns what it printed on standard output and error.
+     * Runs a command and returns its combined standard output and error.
      *
-     * @param input for its standard input
-     * @param environment in addition to this JVM's
-     * @throws IllegalStateException if it does not end with 0 within {@code limit}; the message has what it printed
+     * @param input its standard input
+     * @param environment added to this JVM's environment
+     * @throws IllegalStateException if it fails or exceeds {@code limit}; the message includes its output
      */
     public static String run(
             Path program, List<String> arguments, String input, Map<String, String> environment, Duration limit) {

@@ -8,9 +8,9 @@ import dev.metallbj.lab.process.Processes;
 import java.nio.file.Path;
 import java.util.List;
 
-/** etcd, kube-apiserver, kube-controller-manager and kube-scheduler, in the segment's namespace. Any thread. */
+/** Runs etcd, kube-apiserver, kube-controller-manager and kube-scheduler in the segment's namespace. Thread-safe. */
 final class ControlPlane {
-    /** The users that the components are, as Kubernetes' own roles name them. */
+    /** The users of the Kubernetes components, as the built-in role bindings name them. */
     static final String PROXY = "system:kube-proxy";
 
     private static final String CONTROLLER_MANAGER = "system:kube-controller-manager";
@@ -27,10 +27,10 @@ final class ControlPlane {
     }
 
     /**
-     * Starts it; returns when the API is ready.
+     * Starts the control plane and waits until the API is ready.
      *
-     * @param programs folder of the Kubernetes programs
-     * @param nodes names of those that may join
+     * @param programs the directory of the Kubernetes binaries
+     * @param nodes the names of the nodes that may join
      */
     static ControlPlane start(Segment segment, Processes processes, Path programs, List<String> nodes) {
         ApiServer.Builder builder = ApiServer.builder()
@@ -50,7 +50,7 @@ final class ControlPlane {
                                 "--service-account-private-key-file=" + apiServer.serviceAccountKey(),
                                 "--root-ca-file=" + apiServer.certificateFile(),
                                 "--leader-elect=false",
-                                // A node that is off is NotReady after 7 s instead of 54.
+                                // A node that is powered off becomes NotReady after 7 s instead of 54 s.
                                 "--node-monitor-period=1s",
                                 "--node-monitor-grace-period=6s"))
                 .in(segment.namespace()));
@@ -68,7 +68,9 @@ final class ControlPlane {
         return apiServer;
     }
 
-    /** @throws IllegalStateException if one of them has ended; with the end of its log */
+    /**
+     * @throws IllegalStateException if a process has exited; the message includes the end of its log
+     */
     void check() {
         for (Child child : List.of(controllerManager, scheduler)) {
             if (!child.isAlive()) {

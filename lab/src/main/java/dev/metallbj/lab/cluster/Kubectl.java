@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The command line tool of Kubernetes. Any thread; the caller waits until the command has ended.
+ * Runs kubectl. Thread-safe; calls block until the command exits.
  *
- * @param program the file
- * @param kubeconfig of the administrator
+ * @param program the executable
+ * @param kubeconfig the administrator's kubeconfig
  */
 public record Kubectl(Path program, Path kubeconfig) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /**
-     * Runs a command, as {@code run("drain", "node-a")}; returns what it printed.
+     * Runs a command, such as {@code run("drain", "node-a")}, and returns its output.
      *
-     * @throws IllegalStateException if it does not end with 0 within two minutes; the message has what it printed
+     * @throws IllegalStateException if it fails or takes more than two minutes; the message includes its output
      */
     public String run(String... arguments) {
         return CommandLine.run(program, List.of(arguments), "", Map.of("KUBECONFIG", kubeconfig.toString()), LIMIT);

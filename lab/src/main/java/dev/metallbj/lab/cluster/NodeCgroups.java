@@ -12,23 +12,23 @@ import java.util.Optional;
 
 /**
  * Creates a node's cgroup in every hierarchy of the host. The node's kubelet creates the cgroups of Pods below it. All
- * of them are removed with the run. Any thread.
+ * of them are removed with the run. Thread-safe.
  */
 final class NodeCgroups {
     private static final List<String> V1_CONTROLLERS = List.of("cpu", "cpuacct", "cpuset", "memory", "pids");
 
     private NodeCgroups() {}
 
-    /** Why nodes cannot have groups on this machine; empty if they can. */
+    /** Returns the reason why cgroups cannot be created for nodes, or empty if they can. */
     static Optional<String> unavailable() {
         return CgroupHierarchy.unavailable(V1_CONTROLLERS);
     }
 
     /**
-     * Makes the groups.
+     * Creates the node's cgroups.
      *
-     * @param node unique in the run
-     * @return their name, the same in each hierarchy
+     * @param node the node's name, unique in the run
+     * @return the cgroup name, which is the same in each hierarchy
      */
     static String create(Run run, String node) {
         String name = "metallb-lab-" + run.id() + "-" + node;
@@ -52,7 +52,7 @@ final class NodeCgroups {
         return Files.createDirectories(group);
     }
 
-    /** Those of version 1: their groups list threads too. */
+    /** Lists the v1 hierarchies, which are recognizable by their {@code tasks} file. */
     private static List<Path> hierarchies() throws IOException {
         List<Path> hierarchies = new ArrayList<>();
         try (var folders = Files.newDirectoryStream(CgroupHierarchy.ROOT, Files::isDirectory)) {
@@ -65,7 +65,7 @@ final class NodeCgroups {
         return hierarchies;
     }
 
-    /** A new group of this controller has no CPU and takes no process. */
+    /** A new cpuset cgroup has no CPUs, so it accepts no process until they are copied from its parent. */
     private static void fillCpuset(Path hierarchy, Path group) throws IOException {
         for (String file : List.of("cpuset.cpus", "cpuset.mems")) {
             if (Files.exists(hierarchy.resolve(file))) {

@@ -7,12 +7,12 @@ import dev.metallbj.lab.network.Segment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The Pods' addresses, of one family: one range for each node, routed by the nodes' own addresses. */
+/** The single-stack Pod address plan. Each node has one range, which is routed through the node's address. */
 enum PodNetwork {
-    /** From a range for tests inside one network (RFC 2544), of which the first half is for cluster IPs. */
+    /** Uses the second half of the benchmarking range (RFC 2544). The first half is for cluster IPs. */
     V4("198.19.0.0/16", "198.19.%d.0/24", "198.19.%d.1", "0.0.0.0/0", "198.18.0.0/16", "ipv4/ip_forward"),
 
-    /** From the documentation range (RFC 3849). */
+    /** Uses the documentation range (RFC 3849). */
     V6(
             "2001:db8:19::/48",
             "2001:db8:19:%d::/64",
@@ -37,47 +37,47 @@ enum PodNetwork {
         this.forwarding = forwarding;
     }
 
-    /** That of a cluster on this segment. */
+    /** Returns the plan for the segment's IP family. */
     static PodNetwork on(Segment segment) {
         return segment.controlPlane().v4().isEmpty() ? V6 : V4;
     }
 
-    /** All Pods of all nodes. */
+    /** Returns the range that covers the Pods of all nodes. */
     String ranges() {
         return ranges;
     }
 
-    /** @param node from 0 */
+    /** Returns the Pod range of the node with this index, from 0. */
     String range(int node) {
         return range.formatted(node);
     }
 
-    /** The node's own address in its Pods' range. */
+    /** Returns the node's own address in its Pod range. */
     String gateway(int node) {
         return gateway.formatted(node);
     }
 
-    /** Where a Pod's default route leads. */
+    /** Returns the destination of the default route. */
     String everything() {
         return everything;
     }
 
-    /** For Services' cluster IPs; one family, as the Pods have. */
+    /** Returns the cluster IP range, in the same family as the Pods. */
     String clusterIps() {
         return clusterIps;
     }
 
-    /** Lets the control plane reach every Pod, as the API server does for webhooks. */
+    /** Adds the routes to all Pods. The API server needs them to call webhooks. */
     void connect(Segment segment, List<Host> nodes) {
         Namespace controlPlane = segment.namespace();
         controlPlane.ipBatch(routes(nodes, -1));
-        // Frames that the bridge forwards are no business of the control plane's packet filter.
+        // The control plane's packet filter must not see the frames that the bridge forwards.
         controlPlane.sysctl("bridge/bridge-nf-call-iptables", "0");
         controlPlane.sysctl("bridge/bridge-nf-call-ip6tables", "0");
         for (int i = 0; i < nodes.size(); i++) {
             Namespace node = nodes.get(i).namespace();
             List<String> routes = routes(nodes, i);
-            // Cluster IPs need a route before kube-proxy's rules are asked.
+            // Cluster IPs need a route before kube-proxy's rules are evaluated.
             routes.add(
                     "route add " + everything + " via " + segment.controlPlane().ip());
             node.ipBatch(routes);

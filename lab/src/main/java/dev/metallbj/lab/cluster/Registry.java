@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Debian's {@code docker-registry} on a segment, over plain HTTP. The run of its processes ends it. Any thread. */
+/** Runs Debian's {@code docker-registry} on a segment, over plain HTTP, until the run ends. Thread-safe. */
 public final class Registry {
     private static final int PORT = 5000;
 
-    /** Where the segment's hosts find it. */
+    /** The registry's address for hosts on the segment. */
     public static final String ADDRESS = AddressPlan.CONTROL_PLANE.v4() + ":" + PORT;
 
     private static final String PROGRAM = "docker-registry";
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** What it keeps of a repository. */
+    /** The kinds of data that the registry stores for a repository. */
     public enum Part {
         /** Layers and configurations, by digest. */
         BLOBS("_layers/sha256"),
-        /** Those of single images and the lists of them, by digest. */
+        /** Image manifests and indexes, by digest. */
         MANIFESTS("_manifests/revisions/sha256"),
-        /** What people ask for. */
+        /** Tags, by name. */
         TAGS("_manifests/tags");
 
         private final String folder;
@@ -52,7 +52,7 @@ public final class Registry {
         this.data = data;
     }
 
-    /** Why there can be none on this machine; empty if there can. */
+    /** Returns the reason why the registry cannot run, or empty if it can. */
     public static Optional<String> missing() {
         return Commands.find(PROGRAM).isPresent()
                 ? Optional.empty()
@@ -60,10 +60,10 @@ public final class Registry {
     }
 
     /**
-     * Starts it at the control plane's address.
+     * Starts the registry at the control plane's address.
      *
-     * @param users lines of an htpasswd file, with passwords by bcrypt; none = everybody may do everything
-     * @throws IllegalStateException if it does not start; with the end of its log
+     * @param users the lines of an htpasswd file with bcrypt passwords; if empty, authentication is disabled
+     * @throws IllegalStateException if it fails to start; the message includes the end of its log
      */
     public static Registry start(Segment segment, Processes processes, List<String> users) {
         try {
@@ -89,15 +89,15 @@ public final class Registry {
         }
     }
 
-    /** Where this machine's own programs find it. */
+    /** Returns the registry's address for processes on the host. */
     public String hostAddress() {
         return "localhost:" + relay.port();
     }
 
     /**
-     * The names of what it has stored, which is there at once and not only when everything else is.
+     * Lists the stored items from disk, including those of an incomplete push.
      *
-     * @param repository as {@code you/metallb}; one that does not exist has nothing
+     * @param repository for example {@code you/metallb}; an unknown repository has no items
      */
     public List<String> stored(String repository, Part part) {
         String[] names = data.resolve("docker/registry/v2/repositories")

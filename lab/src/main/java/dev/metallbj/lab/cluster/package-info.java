@@ -1,9 +1,10 @@
 /**
- * A real Kubernetes cluster on one machine, without Docker: control plane, and nodes in namespaces of their own with containerd, bridge CNI,
- * kubelet and kube-proxy. {@link dev.metallbj.lab.cluster.Cluster} is all of it; what runs inside a node is {@code lab/cluster/*.sh}.
+ * Runs a real Kubernetes cluster on one machine, without Docker. Each node has its own namespaces, with containerd, the
+ * bridge CNI plugin, kubelet and kube-proxy. {@link dev.metallbj.lab.cluster.Cluster} is the entry point, and
+ * {@code lab/cluster/*.sh} runs inside the nodes.
  *
- * <p>Owns what it puts on the machine and removes it with its run, see {@code dev.metallbj.lab.run}. Any thread unless a type says otherwise.
- * Not pure. Knows nothing of MetalLB. Source: the help texts of Kubernetes 1.34 and containerd 1.6.
+ * <p>Everything is removed with the run (see {@code dev.metallbj.lab.run}). Types are thread-safe unless they document
+ * otherwise. The package does not depend on MetalLB. The flags follow Kubernetes 1.34 and containerd 1.6.
  */
 @NullMarked
 package dev.metallbj.lab.cluster;

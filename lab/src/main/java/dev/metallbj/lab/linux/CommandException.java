@@ -2,7 +2,7 @@ package dev.metallbj.lab.linux;
 
 import java.util.List;
 
-/** A command of the lab's set-up failed. */
+/** Thrown when a lab setup command fails. */
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the short commands that set the lab up: {@code ip} and {@code nft}. Any thread; the caller waits until the command has ended. */
+/** Runs short setup commands such as {@code ip} and {@code nft}. Thread-safe; calls block until the command exits. */
 public final class Commands {
     private static final long TIMEOUT_SECONDS = 30;
-    // Not on the PATH of every user, but that is where Debian puts ip and nft.
+    // Debian installs ip and nft here, but not every user has these directories on the PATH.
     private static final String SYSTEM_FOLDERS = "/usr/sbin:/sbin:/usr/bin:/bin";
 
     private Commands() {}
 
-    /** Where a program is: first on PATH, then in the system's folders; empty if nowhere. */
+    /** Finds an executable on the PATH or in the system directories. */
     public static Optional<Path> find(String program) {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + SYSTEM_FOLDERS;
         for (String folder : path.split(File.pathSeparator)) {
@@ -32,20 +32,20 @@ public final class Commands {
     }
 
     /**
-     * Runs a command and returns what it printed on standard output.
+     * Runs a command and returns its standard output.
      *
-     * @throws CommandException if it ends with another code than 0, within 30 s or not; the message has what it printed
+     * @throws CommandException if it fails or takes more than 30 s; for a failure, the message includes standard error
      */
     public static String run(String... command) {
         return runWithInput("", command);
     }
 
-    /** As {@link #run}, with {@code input} on standard input. */
+    /** Like {@link #run}, with {@code input} on standard input. */
     public static String runWithInput(String input, String... command) {
         List<String> argv = new ArrayList<>(List.of(command));
         argv.set(0, find(command[0]).map(Path::toString).orElse(command[0]));
         try {
-            // Through a file: a pipe that nobody reads could block the command.
+            // Use a file, because an unread pipe could block the command.
             Path errors = Files.createTempFile("command", ".err");
             try {
                 return run(argv, input, errors);

@@ -15,7 +15,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** System calls through java.lang.foreign. Any thread; {@link #enterNetworkNamespace} changes the calling thread only. */
+/**
+ * Makes system calls through java.lang.foreign. Thread-safe; {@link #enterNetworkNamespace} affects only its caller.
+ */
 public final class Libc {
     private static final int CLONE_NEWNET = 0x4000_0000;
     private static final int O_RDONLY_CLOEXEC = 0x8_0000;
@@ -39,10 +41,11 @@ public final class Libc {
     private Libc() {}
 
     /**
-     * Moves the calling thread into a network namespace (setns(2)). What it opens from now on, and every thread it starts, stays there.
+     * Moves the calling thread into a network namespace (setns(2)). The sockets and threads that it creates afterwards
+     * stay in that namespace.
      *
-     * @param file that stands for the namespace, as {@code /run/netns/NAME}
-     * @throws IOException if there is no such namespace, or CAP_SYS_ADMIN is missing
+     * @param file the namespace's file, such as {@code /run/netns/NAME}
+     * @throws IOException if the namespace does not exist or CAP_SYS_ADMIN is missing
      */
     public static void enterNetworkNamespace(Path file) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -66,12 +69,12 @@ public final class Libc {
     /**
      * Sends a signal to a process.
      *
-     * @param pid above 1
-     * @throws IOException if there is no such process, or it is not ours
+     * @param pid greater than 1
+     * @throws IOException if the process does not exist or belongs to another user
      */
     public static void signal(long pid, Signal signal) throws IOException {
         if (pid <= 1) {
-            throw new IllegalArgumentException("no process of ours has the id " + pid); // 0 and below are groups
+            throw new IllegalArgumentException("no process of ours has the id " + pid); // 0 and below are process groups
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
@@ -84,10 +87,10 @@ public final class Libc {
     }
 
     /**
-     * CPU time that a process has used so far, by all its threads, those that have ended too; to the nanosecond, where {@code /proc/PID/stat}
-     * counts hundredths of a second (clock_getcpuclockid(3)).
+     * Returns the CPU time of a process, including its exited threads (clock_getcpuclockid(3)). It has nanosecond
+     * resolution, whereas {@code /proc/PID/stat} counts hundredths of a second.
      *
-     * @throws IOException if there is no such process
+     * @throws IOException if the process does not exist
      */
     public static Duration cpuTime(long pid) throws IOException {
         try (Arena arena = Arena.ofConfined()) {

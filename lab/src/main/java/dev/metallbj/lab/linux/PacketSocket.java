@@ -15,8 +15,9 @@ import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 
 /**
- * A packet socket (packet(7)): sends frames and receives those of one EtherType, one system call each and nothing in between, for measurements in
- * which a capture library would be half of what is measured. Opened in the calling thread's network namespace; used by one thread.
+ * A packet socket (packet(7)) that sends frames and receives those of one EtherType, with one system call each. It is
+ * for measurements in which a capture library would add as much latency as the code under test. It opens in the calling
+ * thread's network namespace and is not thread-safe.
  */
 public final class PacketSocket implements AutoCloseable {
     private static final int AF_PACKET = 17;
@@ -81,11 +82,11 @@ public final class PacketSocket implements AutoCloseable {
     }
 
     /**
-     * Opens one.
+     * Opens a socket.
      *
-     * @param etherType of the frames to receive, for example 0x0806; what this host sends itself is not among them
+     * @param etherType the type of the frames to receive, such as 0x0806; this host's own frames are not received
      * @param patience how long {@link #receive} waits
-     * @throws IOException if there is no such interface, or CAP_NET_RAW is missing
+     * @throws IOException if the interface does not exist or CAP_NET_RAW is missing
      */
     public static PacketSocket open(String interfaceName, int etherType, Duration patience) throws IOException {
         return new PacketSocket(interfaceName, etherType, patience);
@@ -106,8 +107,8 @@ public final class PacketSocket implements AutoCloseable {
     /**
      * Waits for a frame.
      *
-     * @param frame gets it, or as much of it as there is room for
-     * @return its length, or 0 if none came in time
+     * @param frame receives the frame, truncated if necessary
+     * @return the frame's length, or 0 on timeout
      */
     public int receive(byte[] frame) {
         try {

@@ -6,30 +6,30 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * One process, for good: the kernel uses process ids again, but never with the same start time.
+ * Identifies a process permanently. The kernel reuses PIDs, but never with the same start time.
  *
- * @param pid above 0
+ * @param pid greater than 0
  * @param startTime clock ticks since boot, field 22 of {@code /proc/PID/stat} (proc(5))
  */
 public record ProcessId(long pid, long startTime) {
     private static final int STATE = 3;
     private static final int START_TIME = 22;
 
-    /** This JVM. */
+    /** Returns this JVM's process. */
     public static ProcessId self() {
         long pid = ProcessHandle.current().pid();
         return of(pid).orElseThrow(() -> new IllegalStateException("/proc/" + pid + "/stat cannot be read"));
     }
 
-    /** The process that has this id now; empty if there is none. */
+    /** Returns the process that currently has this PID, if any. */
     public static Optional<ProcessId> of(long pid) {
         return readStat(pid).map(ProcessId::parseStat);
     }
 
     /**
-     * From a line of the form of {@code /proc/PID/stat}.
+     * Parses a line of {@code /proc/PID/stat}.
      *
-     * @throws IllegalArgumentException if it is cut short
+     * @throws IllegalArgumentException if the line is truncated
      */
     public static ProcessId parseStat(String stat) {
         try {
@@ -40,7 +40,7 @@ public record ProcessId(long pid, long startTime) {
         }
     }
 
-    /** Whether this very process still runs. A zombie does not: it has ended and only waits to be collected. */
+    /** Returns whether this process is still running. A zombie is not. */
     public boolean isAlive() {
         return readStat(pid)
                 .filter(stat -> parseStat(stat).equals(this))
@@ -48,7 +48,7 @@ public record ProcessId(long pid, long startTime) {
                 .isPresent();
     }
 
-    /** Sends a signal if this very process still runs; nothing happens otherwise. */
+    /** Sends a signal if this process is still running. */
     public void signal(Signal signal) {
         if (!isAlive()) {
             return;
@@ -56,7 +56,7 @@ public record ProcessId(long pid, long startTime) {
         try {
             Libc.signal(pid, signal);
         } catch (IOException e) {
-            // It has ended since the check, which is as good.
+            // The process exited after the check.
         }
     }
 
@@ -68,7 +68,7 @@ public record ProcessId(long pid, long startTime) {
         }
     }
 
-    /** Field {@code number}, counted from 1 as proc(5) does; the second may contain blanks and brackets, so count from its end. */
+    /** Returns a field, numbered from 1 as in proc(5). Field 2 may contain spaces and parentheses, so skip past it. */
     private static String field(String stat, int number) {
         return stat.substring(stat.lastIndexOf(')') + 2).trim().split(" ")[number - 3];
     }

@@ -1,16 +1,16 @@
 package dev.metallbj.lab.linux;
 
-/** The signals that the lab sends (signal(7), numbers of x86 and ARM). */
+/** The signals that the lab sends (signal(7), with the numbers of x86 and ARM). */
 public enum Signal {
     /** Ctrl-C. */
     INT(2),
-    /** Please end. */
+    /** Requests a graceful shutdown. */
     TERM(15),
-    /** A crash: nothing of the program runs any more. */
+    /** Simulates a crash. */
     KILL(9),
-    /** A hang: the program stands still until {@link #CONT}. */
+    /** Simulates a hang, until {@link #CONT}. */
     STOP(19),
-    /** Goes on after {@link #STOP}. */
+    /** Resumes a process after {@link #STOP}. */
     CONT(18);
 
     private final int number;

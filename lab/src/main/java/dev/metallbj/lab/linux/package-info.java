@@ -1,8 +1,8 @@
 /**
- * The few things of Linux that the JDK does not offer: setns(2), signals, process start times, and running the programs of iproute2 and
- * nftables.
+ * Provides the Linux features that the JDK lacks: setns(2), signals, process start times, and the iproute2 and nftables
+ * commands.
  *
- * <p>Owns no state. Any thread. Not pure. Knows nothing of Kubernetes. Source: setns(2), kill(2), proc(5), cgroups v1 documentation.
+ * <p>The package is stateless and thread-safe, and does not depend on Kubernetes. See setns(2), kill(2) and proc(5).
  */
 @NullMarked
 package dev.metallbj.lab.linux;

@@ -12,11 +12,11 @@ import java.util.Optional;
 
 /**
  * A CPU and memory limit as the kubelet sets it for a container: one cgroup with cgroup v2, or one in each of the v1
- * hierarchies cpu, cpuacct and memory. Removed with its run. Any thread.
+ * hierarchies cpu, cpuacct and memory. It is removed with its run. Thread-safe.
  */
 public final class Cgroup {
     private static final List<String> CONTROLLERS = List.of("cpu", "cpuacct", "memory");
-    private static final long PERIOD_MICROS = 100_000; // what the kubelet uses
+    private static final long PERIOD_MICROS = 100_000; // the kubelet's default
 
     private final boolean v2 = CgroupHierarchy.isV2();
     private final String name;
@@ -25,17 +25,17 @@ public final class Cgroup {
         this.name = name;
     }
 
-    /** Why limits cannot be set on this machine; empty if they can. */
+    /** Returns the reason why limits cannot be set on this machine, or empty if they can. */
     public static Optional<String> unavailable() {
         return CgroupHierarchy.unavailable(CONTROLLERS);
     }
 
     /**
-     * Makes a group.
+     * Creates a cgroup.
      *
      * @param name unique in the run
-     * @param milliCpu 1000 is one core; at least 10
-     * @param memoryBytes above 0; above it the kernel kills a process of the group
+     * @param milliCpu the CPU limit in millicores, at least 10
+     * @param memoryBytes the memory limit, greater than 0; the kernel kills a process if it is exceeded
      * @throws UncheckedIOException if the machine has no writable cgroups, see {@link #unavailable}
      */
     public static Cgroup create(Run run, String name, int milliCpu, long memoryBytes) {
@@ -48,7 +48,7 @@ public final class Cgroup {
         try {
             for (String controller : CONTROLLERS) {
                 run.records().cgroup(cgroup.folder(controller));
-                // Two controllers may share one hierarchy, and then one folder.
+                // Two controllers may share a hierarchy, and therefore a directory.
                 Files.createDirectories(cgroup.folder(controller));
             }
             if (!cgroup.v2) {
@@ -63,9 +63,9 @@ public final class Cgroup {
     }
 
     /**
-     * Changes the CPU limit of its processes, at once.
+     * Changes the CPU limit immediately.
      *
-     * @param milliCpu 1000 is one core; at least 10
+     * @param milliCpu the limit in millicores, at least 10
      */
     public void limitCpu(int milliCpu) {
         try {
@@ -97,7 +97,7 @@ public final class Cgroup {
         return folder("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
     }
 
-    /** Files that a process writes its id to in order to join. */
+    /** Returns the files to which a process writes its PID to join the cgroup. */
     List<Path> processFiles() {
         return CONTROLLERS.stream()
                 .map(controller -> folder(controller).resolve("cgroup.procs"))
@@ -105,7 +105,7 @@ public final class Cgroup {
                 .toList();
     }
 
-    /** How many of its processes the kernel has killed because the memory limit was reached. */
+    /** Returns the number of processes that the kernel has killed at the memory limit. */
     public long oomKills() {
         return line("memory", v2 ? "memory.events" : "memory.oom_control", "oom_kill ");
     }
@@ -118,21 +118,21 @@ public final class Cgroup {
         return number("memory", v2 ? "memory.peak" : "memory.max_usage_in_bytes");
     }
 
-    /** What counts now, in bytes, as {@code kubectl top} shows it: without the pages of files that nobody has used for a while. */
+    /** Returns the working set in bytes, as in {@code kubectl top}: the usage without inactive file pages. */
     public long workingSet() {
         return v2
                 ? number("memory", "memory.current") - line("memory", "memory.stat", "inactive_file ")
                 : number("memory", "memory.usage_in_bytes") - line("memory", "memory.stat", "total_inactive_file ");
     }
 
-    /** CPU time that its processes have used so far. */
+    /** Returns the CPU time that the cgroup has used. */
     public Duration cpuTime() {
         return v2
                 ? Duration.of(line("cpu", "cpu.stat", "usage_usec "), ChronoUnit.MICROS)
                 : Duration.ofNanos(number("cpuacct", "cpuacct.usage"));
     }
 
-    /** For how long so far its processes were held back because the quota of a period was used up. */
+    /** Returns the total time for which the CPU quota has throttled the cgroup. */
     public Duration throttled() {
         return v2
                 ? Duration.of(line("cpu", "cpu.stat", "throttled_usec "), ChronoUnit.MICROS)

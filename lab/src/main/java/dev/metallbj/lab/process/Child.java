@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** A program that the lab has started. Any thread. */
+/** A child process of the lab. Thread-safe. */
 public final class Child {
     private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(2);
 
@@ -21,7 +21,9 @@ public final class Child {
     private final Path log;
     private final Optional<Thread> reader;
 
-    /** @param reader that copies its output; empty if the output goes to the file by itself */
+    /**
+     * @param reader the thread that copies the output, or empty if the output is redirected to the file
+     */
     Child(String name, Process process, Path log, Optional<Thread> reader) {
         this.name = name;
         this.process = process;
@@ -29,35 +31,36 @@ public final class Child {
         this.reader = reader;
     }
 
-    /** As in its command. */
+    /** Returns the name from its {@link Command}. */
     public String name() {
         return name;
     }
 
-    /** Its process id; the program's own, since everything between the lab and the program only executes the next. */
+    /** Returns the PID of the actual command, because every wrapper uses exec. */
     public long pid() {
         return process.pid();
     }
 
-    /** Whether it has not ended; true for a paused one too. */
+    /** Returns whether the process is running or paused. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** What it ended with; 128 + the signal's number if one killed it; empty while it runs. */
+    /** Returns the exit code, which is 128 plus the signal number if it was killed, or empty while it runs. */
     public OptionalInt exitCode() {
         return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
     }
 
     /**
-     * Waits for its end, and until its last output has been read.
+     * Waits until the process has exited and its output has been read.
      *
-     * @return empty if it still runs after {@code limit}, or the caller was interrupted (which stays set)
+     * @return empty if it is still running after {@code limit}, or if the caller was interrupted; the interrupt flag
+     *     stays set
      */
     public OptionalInt awaitExit(Duration limit) {
         try {
             if (process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS) && reader.isPresent()) {
-                reader.get().join(OUTPUT_LIMIT); // limited: a grandchild may hold the pipe open
+                reader.get().join(OUTPUT_LIMIT); // bounded, because a grandchild may hold the pipe open
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -66,9 +69,9 @@ public final class Child {
     }
 
     /**
-     * Asks it to end (SIGTERM) and kills it if it has not after {@code limit}. A paused program is woken for it.
+     * Sends SIGTERM, resumes the process if it is paused, and kills it after {@code limit}.
      *
-     * @return what it ended with: 128 + 9 if it had to be killed
+     * @return the exit code, which is 137 if it had to be killed
      */
     public int stop(Duration limit) {
         signal(Signal.TERM);
@@ -77,18 +80,18 @@ public final class Child {
         return code.isPresent() ? code.getAsInt() : kill();
     }
 
-    /** Ends it at once (SIGKILL), as a crash would; returns when it has ended. */
+    /** Sends SIGKILL to simulate a crash, and waits for the exit. */
     public int kill() {
         signal(Signal.KILL);
         return awaitExit(Duration.ofSeconds(10)).orElse(-1);
     }
 
-    /** Lets it stand still (SIGSTOP) until {@link #resume}. */
+    /** Pauses the process (SIGSTOP) until {@link #resume}. */
     public void pause() {
         signal(Signal.STOP);
     }
 
-    /** Lets it go on (SIGCONT). */
+    /** Resumes the process (SIGCONT). */
     public void resume() {
         signal(Signal.CONT);
     }
@@ -100,16 +103,16 @@ public final class Child {
         try {
             Libc.signal(process.pid(), signal);
         } catch (IOException e) {
-            // It has ended since the check.
+            // The process exited after the check.
         }
     }
 
-    /** What it printed: standard output and error. */
+    /** Returns the file with its standard output and error. */
     public Path log() {
         return log;
     }
 
-    /** The last lines of what it printed. */
+    /** Returns the last lines of its output. */
     public String logTail(int lines) {
         try {
             List<String> all = Files.readAllLines(log);

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A program to start. Immutable; each {@code with...} gives a changed copy.
+ * Describes a process to start. Immutable; each modifier returns a copy.
  *
- * @param name of the process in messages, and of its log file
- * @param argv program and arguments
- * @param environment in addition to this JVM's
- * @param namespace to start it in; empty: this JVM's
- * @param cgroup that limits it; empty: this JVM's
- * @param lineConsumers get each line of its output, on a thread of their own, one after the other
+ * @param name the name of the process in messages, and of its log file
+ * @param argv the executable and its arguments
+ * @param environment added to this JVM's environment
+ * @param namespace its network namespace, or empty for this JVM's
+ * @param cgroup its resource limits, or empty for this JVM's
+ * @param lineConsumers receive each line of output in order, on a dedicated thread
  */
 public record Command(
         String name,
@@ -32,7 +32,7 @@ public record Command(
         lineConsumers = List.copyOf(lineConsumers);
     }
 
-    /** A program in this JVM's environment, namespace and cgroup. */
+    /** Creates a command that inherits this JVM's environment, namespace and cgroup. */
     public static Command of(String name, List<String> argv) {
         return new Command(name, argv, Map.of(), Optional.empty(), Optional.empty(), List.of());
     }
@@ -44,17 +44,17 @@ public record Command(
         return new Command(name, argv, all, namespace, cgroup, lineConsumers);
     }
 
-    /** Starts it in a network namespace, with that namespace's /sys. */
+    /** Runs the process in a network namespace, with that namespace's /sys. */
     public Command in(Namespace inside) {
         return new Command(name, argv, environment, Optional.of(inside), cgroup, lineConsumers);
     }
 
-    /** Starts it within limits. */
+    /** Runs the process with resource limits. */
     public Command within(Cgroup limits) {
         return new Command(name, argv, environment, namespace, Optional.of(limits), lineConsumers);
     }
 
-    /** Gives each line of its output to {@code consumer} as well. */
+    /** Also passes each line of output to {@code consumer}. */
     public Command onLine(Consumer<String> consumer) {
         List<Consumer<String>> all = new ArrayList<>(lineConsumers);
         all.add(consumer);

@@ -9,17 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What lives in the heap of a JVM: its own count of all objects that can be reached, made after a full collection
- * ({@code jcmd PID GC.class_histogram}). Exact, unlike the size of a process: two counts of a program at rest differ by some 100 bytes.
+ * The reachable objects in a JVM's heap after a full collection ({@code jcmd PID GC.class_histogram}). Unlike the
+ * process size, it is precise: two readings of an idle component differ by about 100 bytes.
  *
- * @param bytes by name of the class, as the JVM writes it ({@code [B} = arrays of bytes)
+ * @param bytes by class name, in the JVM's notation ({@code [B} is a byte array)
  */
 public record LiveHeap(Map<String, Long> bytes) {
 
     // " 1:  12345  678901  java.lang.String (java.base@25)"
     private static final Pattern LINE = Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
 
-    /** Not objects but gaps, which a collection leaves where moving what lies behind them is not worth while. */
+    /** Filler objects are the gaps that a collection leaves where compaction is not worthwhile. */
     private static final String FILLER = "jdk.internal.vm.Filler";
 
     public LiveHeap {
@@ -27,10 +27,10 @@ public record LiveHeap(Map<String, Long> bytes) {
     }
 
     /**
-     * Counts now; the program stands still for some 50 ms.
+     * Takes a histogram, which pauses the JVM for about 50 ms.
      *
-     * @param pid of a JVM of this user, in this namespace of processes
-     * @throws dev.metallbj.lab.linux.CommandException if there is none
+     * @param pid a JVM of the current user in this PID namespace
+     * @throws dev.metallbj.lab.linux.CommandException if there is no such JVM
      */
     public static LiveHeap of(long pid) {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
@@ -50,12 +50,12 @@ public record LiveHeap(Map<String, Long> bytes) {
         return new LiveHeap(bytes);
     }
 
-    /** Of all classes together. */
+    /** Returns the total size in bytes. */
     public long total() {
         return bytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** How much more there is than in an earlier count, by class; less counts negative, what is equal is left out. Sorted by name. */
+    /** Returns the change since an earlier histogram, sorted by class name. Unchanged classes are omitted. */
     public Map<String, Long> since(LiveHeap earlier) {
         Map<String, Long> more = new TreeMap<>(bytes);
         earlier.bytes.forEach((type, size) -> more.merge(type, -size, Long::sum));

@@ -11,21 +11,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What one process takes of the machine, by the kernel's count, without asking the process (proc(5)).
+ * The resource usage of a process, as the kernel reports it (proc(5)).
  *
- * @param residentBytes all of its memory that is in RAM, pages shared with others included
- * @param anonymousBytes the part that is backed by no file and so cannot be given back under pressure
- * @param peakResidentBytes the most that was resident since its start
- * @param threads that it has
- * @param cpu used since its start, by all its threads
+ * @param residentBytes its memory in RAM, including shared pages
+ * @param anonymousBytes the part that is not backed by a file, and so cannot be reclaimed under pressure
+ * @param peakResidentBytes the peak resident size since it started
+ * @param threads the current number of threads
+ * @param cpu the CPU time of all its threads since it started
  */
 public record ProcessUsage(long residentBytes, long anonymousBytes, long peakResidentBytes, int threads, Duration cpu) {
     private static final long KIB = 1024;
 
     /**
-     * Of a process now. The exact sums of its memory take the kernel about a millisecond.
+     * Reads the current usage. The kernel needs about a millisecond to sum the memory exactly.
      *
-     * @throws UncheckedIOException if it has ended
+     * @throws UncheckedIOException if the process has exited
      */
     public static ProcessUsage of(long pid) {
         Path folder = Path.of("/proc", Long.toString(pid));
@@ -39,7 +39,7 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
                 cpu(pid));
     }
 
-    /** Its CPU time alone, which costs next to nothing to ask for. */
+    /** Reads only the CPU time, which is much cheaper. */
     public static Duration cpu(long pid) {
         try {
             return Libc.cpuTime(pid);
@@ -48,7 +48,7 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
         }
     }
 
-    /** How often each of its threads has begun to wait since its start, by the thread's folder; each time ends with a wake-up. */
+    /** Returns each thread's voluntary context switches, by its /proc directory. Each switch ends with a wake-up. */
     public static Map<Path, Long> waits(long pid) {
         Map<Path, Long> waits = new HashMap<>();
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
@@ -69,7 +69,7 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
         }
     }
 
-    /** The first word after a key at the start of a line. */
+    /** Parses the number after a key at the start of a line. */
     private static long number(String text, String key) {
         return text.lines()
                 .filter(line -> line.startsWith(key))

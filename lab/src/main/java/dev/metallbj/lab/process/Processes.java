@@ -14,11 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts the programs of a run. Any thread. */
+/** Starts the processes of a run. Thread-safe. */
 public final class Processes {
     /**
-     * What each process does before it becomes the program: it records itself, so that no kill of the lab can come between start and record,
-     * and joins its cgroups. Arguments: the folder of the records, the number of cgroups, their {@code cgroup.procs} files, the command.
+     * The wrapper of every process. It records its own PID, so that killing the lab cannot leave an unrecorded process,
+     * and joins its cgroups. Arguments: the records directory, the number of cgroups, their {@code cgroup.procs} files,
+     * the command.
      */
     private static final String LAUNCH = """
             cat /proc/$$/stat > "$1/$$" || exit 127
@@ -29,8 +30,8 @@ public final class Processes {
             """;
 
     /**
-     * ip-netns(8) mounts a /sys of the namespace over the machine's, which hides /sys/fs/cgroup. A program that looks for its limits there,
-     * as the JVM does, gets the hierarchies back. Argument: the command.
+     * ip-netns(8) mounts the namespace's /sys over the host's, which hides /sys/fs/cgroup. This script mounts the
+     * hierarchies again, because the JVM reads its limits there. Argument: the command.
      */
     private static final String SHOW_CGROUPS_V1 = """
             mount -t tmpfs cgroups /sys/fs/cgroup || exit 127
@@ -57,23 +58,21 @@ public final class Processes {
         this.run = run;
     }
 
-    /** The run whose processes these are. */
     public Run run() {
         return run;
     }
 
     /**
-     * Starts a program. It gets this JVM's environment and what the command adds; its standard output and error go to
-     * {@code RUN/NAME.log}, appended.
+     * Starts a process, and appends its standard output and error to {@code RUN/NAME.log}.
      *
-     * @throws UncheckedIOException if it cannot be started. A program that is not there shows as exit code 127
+     * @throws UncheckedIOException if it cannot be started; a missing executable results in exit code 127 instead
      */
     public Child start(Command command) {
         Path log = run.folder().resolve(command.name() + ".log");
         ProcessBuilder builder = new ProcessBuilder(argv(command));
         builder.environment().putAll(command.environment());
         builder.redirectErrorStream(true);
-        // Ctrl-C on a terminal goes to all its processes; standard input must not be the terminal's either.
+        // Detach standard input from the terminal, where Ctrl-C goes to all processes.
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         boolean follow = !command.lineConsumers().isEmpty();
         if (!follow) {
@@ -125,7 +124,7 @@ public final class Processes {
                     }
                 }
             } catch (IOException e) {
-                // The run has ended and its folder is gone; there is nobody left to read.
+                // The run has ended and its directory is gone, so the output is no longer needed.
             }
         });
     }

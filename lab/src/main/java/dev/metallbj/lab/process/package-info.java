@@ -1,9 +1,8 @@
 /**
- * Programs as child processes: started inside a network namespace and a cgroup, recorded before they run, stopped by id, hung and killed
- * as the faults of a node are.
+ * Runs child processes in a network namespace and a cgroup. Each is recorded before it runs, is stopped by PID, and can
+ * be paused or killed to simulate node failures.
  *
- * <p>Owns the child processes of a run. Any thread. Not pure. Knows nothing of Kubernetes. Source:
- * cgroups(7), signal(7).
+ * <p>The package is thread-safe and does not depend on Kubernetes. See cgroups(7) and signal(7).
  */
 @NullMarked
 package dev.metallbj.lab.process;

@@ -6,16 +6,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 
 /**
- * One line that a program printed.
+ * One line of a component's output.
  *
- * @param nanoTime when it was read, by {@link System#nanoTime}
- * @param text as it was printed, without line end
- * @param json the same parsed; missing if it is no JSON object (then it is none of ours)
+ * @param nanoTime when it was read, from {@link System#nanoTime}
+ * @param text the line without its terminator
+ * @param json the parsed line, or a missing node if it is not a JSON object and so not from the component's logger
  */
 public record LogLine(long nanoTime, String text, JsonNode json) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** A line as it was printed just now. */
+    /** Parses a line that was just read. */
     public static LogLine parse(String text) {
         return new LogLine(System.nanoTime(), text, parseObject(text));
     }
@@ -29,27 +29,26 @@ public record LogLine(long nanoTime, String text, JsonNode json) {
         }
     }
 
-    /** A field as text; empty if there is none. */
+    /** Returns a field as a string, which is empty if the field is missing. */
     public String field(String key) {
         return json.path(key).asText("");
     }
 
-    /** Field {@code msg}. */
+    /** Returns the field {@code msg}. */
     public String message() {
         return field("msg");
     }
 
-    /** Field {@code event}, as {@code serviceAnnounced}; empty if the line has none. */
+    /** Returns the field {@code event}, such as {@code serviceAnnounced}, or an empty string. */
     public String event() {
         return field("event");
     }
 
-    /** Whether a speaker says here that this member of its group has died, by the keys of that line. */
+    /** Returns whether the line reports that this gossip member is dead. */
     public boolean tellsDeathOf(String member) {
         return field("member").equals(member) && field("state").equals("dead");
     }
 
-    /** Field {@code level}. */
     public String level() {
         return field("level");
     }

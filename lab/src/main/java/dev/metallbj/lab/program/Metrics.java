@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * What a program answered to a scrape (Prometheus text format 0.0.4).
+ * The response to a metrics scrape, in the Prometheus text format 0.0.4.
  *
- * @param text as it came
- * @param contentType of the answer
+ * @param text the response body
  */
 public record Metrics(String text, String contentType) {
-    /** Each series with its value, the series as it is written: name and labels. */
+    /** Returns the value of each series, keyed by its name and labels as they appear in the response. */
     public Map<String, Double> series() {
         Map<String, Double> series = new LinkedHashMap<>();
         for (String line : text.split("\n")) {
@@ -24,10 +23,10 @@ public record Metrics(String text, String contentType) {
     }
 
     /**
-     * The value of one series.
+     * Returns the value of one series, or empty if it does not exist.
      *
-     * @param series exactly as it is written, as {@code metallb_k8s_client_config_loaded_bool} or {@code name{a="b",c="d"}}
-     * @return empty if there is no such series
+     * @param series exactly as in the response, such as {@code metallb_k8s_client_config_loaded_bool} or
+     *     {@code name{a="b",c="d"}}
      */
     public OptionalDouble value(String series) {
         Double value = series().get(series);
@@ -38,7 +37,7 @@ public record Metrics(String text, String contentType) {
         return switch (number) {
             case "+Inf" -> Double.POSITIVE_INFINITY;
             case "-Inf" -> Double.NEGATIVE_INFINITY;
-            default -> Double.parseDouble(number); // takes NaN too
+            default -> Double.parseDouble(number); // also parses NaN
         };
     }
 }

@@ -21,23 +21,23 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** A running controller or speaker. Any thread. */
+/** A running controller or speaker. Thread-safe. */
 public final class Program {
-    /** Where metrics are, without {@code --port}. */
+    /** The default of {@code --port}. */
     public static final int METRICS_PORT = 7472;
 
-    /** Where health is, without {@code --health-probe-port}. */
+    /** The default of {@code --health-probe-port}. */
     public static final int HEALTH_PORT = 17472;
 
-    /** Where the controller's status page is, without {@code --status-page-port}. */
+    /** The default of the controller's {@code --status-page-port}. */
     public static final int STATUS_PAGE_PORT = 7480;
 
-    /** Each probe is paid from the program's CPU quota. */
+    /** Probe less often under a CPU limit, because each probe uses the component's quota. */
     private static final Duration LIMITED_PACE = Duration.ofMillis(250);
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
     private static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
-    // Prometheus 2's own, which asks for OpenMetrics first: the answer must be text 0.0.4 all the same (behaviour 9).
+    // The header of Prometheus 2, which prefers OpenMetrics. The response must still be text 0.0.4 (behaviour 9).
     private static final String PROMETHEUS_ACCEPT =
             "application/openmetrics-text;version=1.0.0;q=0.5,application/openmetrics-text;version=0.0.1;q=0.4,"
                     + "text/plain;version=0.0.4;q=0.3,*/*;q=0.2";
@@ -54,11 +54,9 @@ public final class Program {
         this.log = log;
     }
 
-    /** Which program. */
+    /** The component. */
     public enum Kind {
-        /** Gives addresses to Services. */
         CONTROLLER("controller", "metallb-controller"),
-        /** Answers ARP for them on its node. */
         SPEAKER("speaker", "metallb-speaker");
 
         private final String folder;
@@ -69,15 +67,15 @@ public final class Program {
             this.script = script;
         }
 
-        /** The folder that holds all of it, whether it is built or not. */
+        /** Returns the component's distribution directory, which may not be built yet. */
         public Path home() {
             return ProjectFiles.dist().resolve(folder);
         }
 
         /**
-         * Its start script, as {@code make dist} leaves it.
+         * Returns the start script that {@code make dist} builds.
          *
-         * @throws IllegalStateException if it is not built
+         * @throws IllegalStateException if it does not exist
          */
         public Path startScript() {
             return startScript(ProjectFiles.dist());
@@ -93,14 +91,13 @@ public final class Program {
     }
 
     /**
-     * How to start one.
+     * The settings for starting a component.
      *
-     * @param kind which program
-     * @param name of the process and its log file, unique among those that run
-     * @param namespace it runs in
-     * @param flags MetalLB's
-     * @param environment in addition to JAVA_HOME, which is set to this JVM's
-     * @param cgroup that limits it
+     * @param name the name of the process and its log file, unique among running processes
+     * @param namespace its network namespace
+     * @param flags its command line flags
+     * @param environment added to JAVA_HOME, which is set to this JVM's
+     * @param cgroup its resource limits
      */
     public record Start(
             Kind kind,
@@ -110,7 +107,7 @@ public final class Program {
             Map<String, String> environment,
             Optional<Cgroup> cgroup) {}
 
-    /** Starts one; returns at once. */
+    /** Starts a component without waiting. */
     public static Program start(Processes processes, Start start) {
         return start(processes, start, ProjectFiles.dist());
     }
@@ -129,29 +126,28 @@ public final class Program {
         return new Program(processes.start(command), start.namespace, start.cgroup, log);
     }
 
-    /** Its process: exit code, log file, kill. */
     public Child process() {
         return child;
     }
 
-    /** What it has printed since its start. */
+    /** Returns its output since it started. */
     public List<LogLine> log() {
         return log.lines();
     }
 
     /**
-     * Waits for a line, printed already or to come.
+     * Waits for a matching log line, which may already have been written.
      *
-     * @throws IllegalStateException if none is printed within {@code limit}; the message has the end of the log
+     * @throws IllegalStateException if none appears within {@code limit}; the message includes the end of the log
      */
     public LogLine awaitLog(Predicate<LogLine> wanted, Duration limit) {
         return awaitLog(0, wanted, limit);
     }
 
     /**
-     * As {@link #awaitLog(Predicate, Duration)}, but skips the first lines.
+     * Like {@link #awaitLog(Predicate, Duration)}, but skips the first lines.
      *
-     * @param from how many; {@code log().size()} waits for a new line
+     * @param from the number of lines to skip; {@code log().size()} waits for a new line
      */
     public LogLine awaitLog(int from, Predicate<LogLine> wanted, Duration limit) {
         return log.await(from, wanted, limit).orElseThrow(() -> complaint("did not log what was waited for", limit));
@@ -160,7 +156,7 @@ public final class Program {
     /**
      * Scrapes its metrics as Prometheus does.
      *
-     * @throws IllegalStateException if it does not answer 200
+     * @throws IllegalStateException if the status is not 200
      */
     public Metrics metrics() {
         Http.Reply reply = get(METRICS_PORT, "/metrics", Map.of("Accept", PROMETHEUS_ACCEPT));
@@ -171,10 +167,10 @@ public final class Program {
     }
 
     /**
-     * How many speakers it counts in a state of gossip, itself included: one scrape.
+     * Scrapes the number of gossip members in a state, including this speaker.
      *
-     * @param state as {@code alive}
-     * @return 0 also if it does not gossip, or does not listen yet or any more
+     * @param state for example {@code alive}
+     * @return 0 if gossip is disabled or the scrape fails
      */
     public int members(String state) {
         try {
@@ -186,20 +182,21 @@ public final class Program {
         }
     }
 
-    /** Whether it says that it is ready, now; false also while it does not listen yet. */
+    /** Probes readiness. Returns false if the component is not listening yet. */
     public boolean isReady() {
         return answersOk("/readyz");
     }
 
-    /** Whether it says that it is alive, now. */
+    /** Probes liveness. */
     public boolean isHealthy() {
         return answersOk("/healthz");
     }
 
     /**
-     * Waits until it says that it is ready.
+     * Waits until the component is ready.
      *
-     * @throws IllegalStateException if it has not within {@code limit}, or ended; the message has what was missing, and the end of the log
+     * @throws IllegalStateException if it exits or is not ready within {@code limit}; the message includes the
+     *     readiness response and the end of the log
      */
     public void awaitReady(Duration limit) {
         BooleanSupplier isOver = () -> !child.isAlive() || isReady();
@@ -209,27 +206,27 @@ public final class Program {
         }
     }
 
-    /** Asks it to end, as the kubelet does (SIGTERM); returns what it ended with. */
+    /** Sends SIGTERM, as the kubelet does, and returns the exit code. */
     public int stop() {
         return child.stop(STOP_LIMIT);
     }
 
-    /** Ends it at once, as a crash would (SIGKILL). */
+    /** Sends SIGKILL to simulate a crash. */
     public void kill() {
         child.kill();
     }
 
-    /** Lets it hang (SIGSTOP) until {@link #resume}. */
+    /** Pauses the process (SIGSTOP) until {@link #resume}. */
     public void pause() {
         child.pause();
     }
 
-    /** Lets it go on (SIGCONT). */
+    /** Resumes the process (SIGCONT). */
     public void resume() {
         child.resume();
     }
 
-    /** What it says about it, or why it says nothing. */
+    /** Returns the body of the readiness response, or the reason why the probe failed. */
     private String readiness() {
         try {
             return get(HEALTH_PORT, "/readyz", Map.of()).body().strip();

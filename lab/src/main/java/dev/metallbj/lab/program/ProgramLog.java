@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** The lines that a program has printed since its start. One thread adds; any may ask. */
+/** Collects a component's output. One thread adds lines, and any thread may read them. */
 final class ProgramLog {
     private final List<LogLine> lines = new ArrayList<>();
 
@@ -20,7 +20,7 @@ final class ProgramLog {
         return List.copyOf(lines);
     }
 
-    /** The first wanted line from line {@code from} on, printed already or within {@code limit}. */
+    /** Returns the first matching line from index {@code from}, waiting up to {@code limit} for it. */
     synchronized Optional<LogLine> await(int from, Predicate<LogLine> wanted, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         int next = from;

@@ -1,8 +1,6 @@
 /**
- * Our two programs as the cluster runs them: from their start scripts, with MetalLB's flags and environment, watched by their logs, metrics
- * and health.
- *
- * <p>Owns nothing beyond their processes. Any thread. Not pure. Source: behaviour 8 to 10.
+ * Runs the controller and speaker as a cluster does, with their start scripts, flags and environment, and reads their
+ * logs, metrics and health (behaviour 8 to 10). Thread-safe.
  */
 @NullMarked
 package dev.metallbj.lab.program;

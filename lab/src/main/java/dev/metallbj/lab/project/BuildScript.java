@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The project's scripts that build something into the cache folder unless it is there, and print where it is. Any thread. */
+/** Runs a project script that installs a tool into the cache, if necessary, and prints its path. Thread-safe. */
 public final class BuildScript {
     private BuildScript() {}
 
     /**
-     * Runs one; its progress goes to standard error.
+     * Runs a script. Its progress goes to standard error.
      *
-     * @param script in the project, as {@code lab/apiserver/build.sh}
+     * @param script relative to the project root, such as {@code lab/apiserver/build.sh}
      * @return the path that it printed
      * @throws IllegalStateException if it fails
      */

@@ -3,12 +3,12 @@ package dev.metallbj.lab.project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the files of the project are that the lab uses: the build script of the API server, the programs, the manifests. */
+/** Locates the project files that the lab uses, such as build scripts, distributions and manifests. */
 public final class ProjectFiles {
     private ProjectFiles() {}
 
     /**
-     * The project's top folder: the nearest one above the working directory that holds {@code lab/apiserver/build.sh}.
+     * Returns the nearest ancestor of the working directory that contains {@code lab/apiserver/build.sh}.
      *
      * @throws IllegalStateException if there is none
      */
@@ -23,7 +23,7 @@ public final class ProjectFiles {
                 "no folder above " + start + " is the project's; start the lab from inside the project");
     }
 
-    /** A file or folder of the project that must be there, as {@code lab/manifests}. */
+    /** Returns a file or directory that must exist, such as {@code lab/manifests}. */
     public static Path get(String relative) {
         Path path = root().resolve(relative);
         if (!Files.exists(path)) {
@@ -32,17 +32,17 @@ public final class ProjectFiles {
         return path;
     }
 
-    /** The project's version. */
+    /** Returns the project's version. */
     public static String version() {
         return BuildScript.run("lab/setup/version.sh").toString();
     }
 
-    /** Where {@code make image} leaves the image. */
+    /** Returns the image archive that {@code make image} builds. */
     public static Path image() {
         return root().resolve("target/image/metallb-java-" + version() + ".tar");
     }
 
-    /** The folder of the built programs: system property {@code metallb.dist}, or {@code target/dist} of the project. */
+    /** Returns the directory of the built components: the property {@code metallb.dist}, or {@code target/dist}. */
     public static Path dist() {
         String property = System.getProperty("metallb.dist", "");
         return property.isEmpty() ? root().resolve("target/dist") : Path.of(property);

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The layers of the image, one over the other.
+ * The file system of an image, with its layers applied in order.
  *
- * @param root the file system
- * @param layers their sizes in the archive, compressed, in bytes, from the base up
+ * @param root the root directory
+ * @param layers the compressed size of each layer in bytes, starting with the base
  */
 public record UnpackedImage(Path root, List<Long> layers) {
     private static final ObjectMapper JSON = new ObjectMapper();

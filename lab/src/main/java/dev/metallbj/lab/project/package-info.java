@@ -1,4 +1,4 @@
-/** Where the project's own files are. Owns no state; any thread; reads the file system. */
+/** Locates the project's files and runs its build scripts. Stateless and thread-safe. */
 @NullMarked
 package dev.metallbj.lab.project;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a state that nothing reports. Everything that can be waited for without asking again and again is, elsewhere. */
+/** Polls for conditions that have no change notification. Prefer a notification where one exists. */
 public final class Await {
     private static final long FIRST_PAUSE_MILLIS = 1;
     private static final long LONGEST_PAUSE_MILLIS = 50;
@@ -12,21 +12,21 @@ public final class Await {
     private Await() {}
 
     /**
-     * Asks until {@code condition} holds, at first every millisecond, then ever more rarely, at least every 50 ms.
+     * Polls until {@code condition} holds, at intervals that grow from 1 ms to 50 ms.
      *
-     * @param limit from now
-     * @return whether it came to hold; false also when the thread was interrupted, which stays set
+     * @param limit the timeout
+     * @return false on timeout, or if the thread was interrupted; the interrupt flag stays set
      */
     public static boolean until(Duration limit, BooleanSupplier condition) {
         return ask(FIRST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS, limit, condition);
     }
 
     /**
-     * Asks at an even pace, where asking often would cost the one asked more than it should.
+     * Polls at a fixed interval, for conditions that are too expensive to check frequently.
      *
-     * @param pause between two questions
-     * @param limit from now
-     * @return whether it came to hold; false also when the thread was interrupted, which stays set
+     * @param pause the interval
+     * @param limit the timeout
+     * @return false on timeout, or if the thread was interrupted; the interrupt flag stays set
      */
     public static boolean every(Duration pause, Duration limit, BooleanSupplier condition) {
         return ask(pause.toMillis(), pause.toMillis(), limit, condition);
@@ -53,10 +53,10 @@ public final class Await {
     }
 
     /**
-     * As {@link #every}, for what nothing can go on without.
+     * Like {@link #every}, but throws on timeout.
      *
-     * @param complaint what there is instead, with an end that says what it should be
-     * @throws IllegalStateException if it did not come to hold
+     * @param complaint describes the actual and the expected state
+     * @throws IllegalStateException if the condition does not hold in time
      */
     public static void require(Duration pause, Duration limit, BooleanSupplier condition, Supplier<String> complaint) {
         if (!every(pause, limit, condition)) {
@@ -65,9 +65,9 @@ public final class Await {
     }
 
     /**
-     * Asks until two answers in a row are the same; returns them.
+     * Polls until two consecutive results are equal, and returns that result.
      *
-     * @param quiet between two questions: nothing more is to be expected when nothing has changed for so long
+     * @param quiet the interval; a value that is unchanged for this long counts as final
      * @throws IllegalStateException if that takes longer than {@code limit}
      */
     public static <T> T settled(Duration quiet, Duration limit, Supplier<T> question) {
@@ -84,7 +84,7 @@ public final class Await {
         throw new IllegalStateException("still changing after " + limit.toSeconds() + " s: " + last);
     }
 
-    /** Lets time pass that has to: between samples, or until a program has come to rest. */
+    /** Sleeps for a fixed time, for example between samples or until a component is idle. */
     public static void pause(Duration time) {
         try {
             Thread.sleep(time);

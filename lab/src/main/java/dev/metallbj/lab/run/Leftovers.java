@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Removes what a run has recorded, and nothing else. The same code ends a run in order and clears up after one that was killed, so that
- * it is used all the time. Each step may find its work done already.
+ * Removes exactly the resources that a run recorded. The same code handles a normal exit and the cleanup after a killed
+ * run, so it is exercised constantly. Every step is idempotent.
  */
 final class Leftovers {
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -33,7 +33,7 @@ final class Leftovers {
         }
         for (Path folder : folders) {
             Records records = Records.open(folder);
-            // No owner on record: killed right after it made the folder, which it does under the lock that we hold.
+            // A run without an owner was killed right after it created its directory, which it does under the lock.
             if (records.owner().filter(ProcessId::isAlive).isEmpty()) {
                 System.err.println("lab: removing what the killed run " + folder.getFileName() + " has left");
                 remove(records);
@@ -42,8 +42,8 @@ final class Leftovers {
     }
 
     /**
-     * Removes one run: processes first, because they keep namespaces, cgroups and files in use. The records go last, and stay if anything
-     * else does: then the next run tries again.
+     * Removes one run. Processes go first, because they keep namespaces, cgroups and files in use. The records go last,
+     * and stay if anything else remains, so that the next run retries.
      */
     static void remove(Records records) {
         boolean gone = kill(records.recordedProcesses());
@@ -52,7 +52,7 @@ final class Leftovers {
         }
         for (Path cgroup : records.recordedCgroups()) {
             gone &= isGone("cgroup " + cgroup, () -> {
-                // A program that was started just before records itself, and joins its group, only now.
+                // A process that was started very recently may have recorded itself and joined the cgroup only now.
                 records.recordedProcesses().forEach(process -> process.signal(Signal.KILL));
                 return deleteCgroup(cgroup);
             });
@@ -84,7 +84,7 @@ final class Leftovers {
         }
     }
 
-    /** What a process kept in use can be removed a moment after it has ended, not at once; so try for a while. */
+    /** Retries for a while, because a resource stays busy briefly after its process exits. */
     private static boolean isGone(String what, BooleanSupplier attempt) {
         boolean gone = Await.until(LIMIT, attempt);
         if (!gone) {
@@ -93,7 +93,7 @@ final class Leftovers {
         return gone;
     }
 
-    /** With the groups below it, which a kubelet makes. What looks like files in them goes with its group. */
+    /** Also deletes the child cgroups that a kubelet creates. The control files disappear with their cgroup. */
     private static boolean deleteCgroup(Path cgroup) {
         if (!Files.exists(cgroup)) {
             return true;
@@ -106,7 +106,7 @@ final class Leftovers {
             }
             return true;
         } catch (IOException | UncheckedIOException e) {
-            return false; // a process is in it still
+            return false; // it still contains a process
         }
     }
 

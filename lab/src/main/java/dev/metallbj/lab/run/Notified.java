@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a state whose changes are told by {@link Object#notifyAll}. */
+/** Waits for a condition whose changes are signaled with {@link Object#notifyAll}. */
 public final class Notified {
     private Notified() {}
 
     /**
-     * Waits until {@code condition} holds; it is asked with the monitor held.
+     * Waits until {@code condition} holds. It is evaluated with the monitor held.
      *
-     * @param monitor that is notified of each change
-     * @param limit from now
-     * @return whether it holds; also when the thread was interrupted, which stays set
+     * @param monitor notified on each change
+     * @param limit the timeout
+     * @return whether the condition holds, even after an interrupt; the interrupt flag stays set
      */
     public static boolean await(Object monitor, Duration limit, BooleanSupplier condition) {
         long end = System.nanoTime() + limit.toNanos();

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a run has put on the machine, one small file each. A record is written before the thing is made: a run that is killed in between
- * leaves a record too many, never one too few.
+ * Records each resource of a run in a small file. The record is written before the resource is created, so a killed run
+ * may leave an extra record but never an unrecorded resource.
  */
 public final class Records {
     private final Path folder;
@@ -46,24 +46,24 @@ public final class Records {
     }
 
     /**
-     * Where a process to be started records itself, before it becomes the program asked for: a file that gets the process's line of
-     * {@code /proc/PID/stat}. A process that its starter records could be missed when the starter is killed in between.
+     * Returns the directory to which each new process writes its {@code /proc/PID/stat} line before it executes its
+     * command. If the parent wrote the record, killing the parent at the wrong moment would lose it.
      */
     public Path processes() {
         return folderOf(Kind.PROCESSES);
     }
 
-    /** Records a network namespace that is about to be made by {@code ip netns add}. */
+    /** Records a network namespace before {@code ip netns add} creates it. */
     public void namespace(String name) {
         write(Kind.NAMESPACES, name, name);
     }
 
-    /** Records a cgroup folder that is about to be made. */
+    /** Records a cgroup before it is created. */
     public void cgroup(Path cgroup) {
         write(Kind.CGROUPS, cgroup.toString().substring(1).replace('/', '_'), cgroup.toString());
     }
 
-    /** The JVM that began the run; empty if it was killed before it could say so. */
+    /** Returns the JVM that began the run, or empty if it was killed before it recorded itself. */
     Optional<ProcessId> owner() {
         try {
             String[] words = Files.readString(folder.resolve("owner")).trim().split(" ");
@@ -76,7 +76,7 @@ public final class Records {
     List<ProcessId> recordedProcesses() {
         List<ProcessId> processes = new ArrayList<>();
         for (String stat : read(Kind.PROCESSES)) {
-            if (!stat.isBlank()) { // killed while it recorded itself
+            if (!stat.isBlank()) { // blank if it was killed while writing its record
                 processes.add(ProcessId.parseStat(stat));
             }
         }

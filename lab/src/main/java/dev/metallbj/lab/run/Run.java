@@ -10,10 +10,10 @@ import java.util.Deque;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * One run of the lab: a name of its own, a folder, and the promise that nothing is left when it ends.
+ * One run of the lab, with a unique ID and directory. All of its resources are removed when it ends.
  *
- * <p>It ends with {@link #close}, which also runs when the JVM ends by itself or on Ctrl-C. After a {@code kill -9} the next {@link #begin} of
- * the same user, in any JVM, does what was left to do. Any thread.
+ * <p>It ends with {@link #close}, which also runs when the JVM exits or on Ctrl-C. After a {@code kill -9}, the same
+ * user's next {@link #begin}, in any JVM, completes the cleanup. Thread-safe.
  */
 public final class Run implements AutoCloseable {
     private static final int ID_LENGTH = 4;
@@ -31,9 +31,9 @@ public final class Run implements AutoCloseable {
     }
 
     /**
-     * Removes what killed runs have left and begins a new one.
+     * Cleans up after killed runs and begins a new one.
      *
-     * @throws UncheckedIOException if the folder cannot be made
+     * @throws UncheckedIOException if the directory cannot be created
      */
     public static Run begin() {
         try (RunsFolder runs = RunsFolder.lock()) {
@@ -60,23 +60,23 @@ public final class Run implements AutoCloseable {
         return "0".repeat(ID_LENGTH - digits.length()) + digits;
     }
 
-    /** Four characters, {@code 0-9a-z}, that no other living run of this user has; part of every name outside the folder. */
+    /** Returns four characters from {@code 0-9a-z}, unique among the user's live runs. All global names include it. */
     public String id() {
         return id;
     }
 
-    /** The run's own folder, for logs, keys and data; deleted at the end. */
+    /** Returns the run's directory for logs, keys and data, which is deleted at the end. */
     public Path folder() {
         return records.folder();
     }
 
-    /** What is on the machine because of this run. */
+    /** Returns the records of the run's resources. */
     public Records records() {
         return records;
     }
 
     /**
-     * Has {@code closeable} closed at the end, the latest first, before what is recorded is removed.
+     * Registers a resource to close at the end, in reverse order and before the recorded resources are removed.
      *
      * @throws IllegalStateException if the run has ended
      */
@@ -87,7 +87,7 @@ public final class Run implements AutoCloseable {
         closeables.push(closeable);
     }
 
-    /** Closes what was registered, then removes everything recorded. May be repeated; a second caller waits for the first. */
+    /** Closes the registered resources, then removes the recorded ones. Idempotent; a concurrent caller waits. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -106,7 +106,7 @@ public final class Run implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The JVM is ending; the hook finds the run closed.
+            // The JVM is shutting down, and the hook will find the run closed.
         }
     }
 
@@ -114,7 +114,7 @@ public final class Run implements AutoCloseable {
         close();
     }
 
-    /** One thing that does not close must not keep the others on the machine. */
+    /** A failure to close one resource must not prevent the removal of the others. */
     private static void closeQuietly(AutoCloseable closeable) {
         try {
             closeable.close();

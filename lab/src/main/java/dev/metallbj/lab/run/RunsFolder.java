@@ -9,11 +9,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The folder that holds a user's runs, locked: one process at a time begins a run or removes leftovers, so that no two remove the same,
- * and none takes a run for dead that has just begun. The kernel opens the lock when its holder dies.
+ * The locked directory of a user's runs. Only one process at a time begins a run or cleans up, so that no run is
+ * removed twice or mistaken for dead while it starts. The kernel releases the lock if its holder dies.
  */
 final class RunsFolder implements AutoCloseable {
-    // A file lock is the whole JVM's; this one is for its threads.
+    // A file lock is held by the whole JVM, so threads need their own lock.
     private static final ReentrantLock THREADS = new ReentrantLock();
 
     private final Path path;
@@ -58,7 +58,7 @@ final class RunsFolder implements AutoCloseable {
             var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
             Files.createDirectories(path, ownerOnly);
         }
-        // The temporary folder is everybody's: what another user put there is not ours to obey.
+        // The temporary directory is world-writable, so do not trust records that another user put there.
         if (!uid.equals(Files.getAttribute(path, "unix:uid"))) {
             throw new IOException(path + " belongs to another user");
         }

@@ -1,8 +1,9 @@
 /**
- * One run of the lab and what it leaves on the machine: a folder that records every process, network namespace and cgroup before it is
- * made, so that {@link dev.metallbj.lab.run.Run#close} and, after a {@code kill -9}, the next run remove exactly these.
+ * Records every process, network namespace and cgroup of a lab run before it is created, so that
+ * {@link dev.metallbj.lab.run.Run#close}, or the next run after a {@code kill -9}, removes exactly those.
  *
- * <p>Owns the folders below {@code /tmp/metallb-lab-UID}. Any thread. Not pure. Knows nothing of Kubernetes.
+ * <p>The package owns the directories below {@code /tmp/metallb-lab-UID}. It is thread-safe and does not depend on
+ * Kubernetes.
  */
 @NullMarked
 package dev.metallbj.lab.run;

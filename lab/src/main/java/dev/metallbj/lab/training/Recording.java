@@ -15,20 +15,19 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The AOT cache of one program, from its recording to the file that its start script looks for: {@code aot/NAME.aot} beside {@code bin}.
+ * Records and builds one component's AOT cache, which its start script expects at {@code aot/NAME.aot}.
  *
- * @param kind whose it is
- * @param classes what the recording leaves and the making of the cache reads; in the run's folder
- * @param cache the result
- * @param sources what it is made from; stands beside the cache
+ * @param classes the recorded AOT configuration, in the run's directory
+ * @param cache the resulting cache file
+ * @param sources the inputs of the cache, which are stored next to it
  */
 record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /**
-     * One that has not begun.
+     * Prepares a recording without starting it.
      *
-     * @param folder for what the recording leaves
+     * @param folder the directory for the recorded configuration
      */
     static Recording of(Program.Kind kind, Path folder) {
         String name = kind.name().toLowerCase(Locale.ROOT);
@@ -39,7 +38,7 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
                 Sources.of(kind.home()));
     }
 
-    /** Whether the cache is there, made of the same jars for the same JVM. */
+    /** Returns whether the cache exists and was built from the same jars for the same JVM. */
     boolean isUpToDate() {
         return Files.exists(cache) && sources.areThoseOf(note());
     }
@@ -48,7 +47,7 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
         return cache.resolveSibling(cache.getFileName() + ".sources");
     }
 
-    /** Removes the cache from before, which the start script would use; with what is returned as environment the program records. */
+    /** Removes the old cache, which the start script would use, and returns the environment that enables recording. */
     Map<String, String> begin() {
         try {
             Files.createDirectories(kind.home().resolve("aot"));
@@ -60,7 +59,7 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
         return Map.of("JAVA_OPTS", "-XX:AOTMode=record -XX:AOTConfiguration=" + classes);
     }
 
-    /** Ends the program that records; writing takes it seconds. */
+    /** Stops the recording component, which takes a few seconds to write its configuration. */
     void end(Program program) {
         int code = program.process().stop(LIMIT);
         if (code != 0 || !Files.exists(classes)) {
@@ -70,7 +69,7 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
     }
 
     /**
-     * Makes the cache: whole or not at all.
+     * Builds the cache and moves it into place atomically.
      *
      * @return its size in bytes
      */

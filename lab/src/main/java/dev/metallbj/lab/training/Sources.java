@@ -10,12 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an AOT cache is made from: the JVM, the start script and the jars, these by size and time, as the start script judges them.
+ * The inputs of an AOT cache: the JVM, the start script and the jars. Like the start script, it identifies files by
+ * size and modification time.
  *
- * @param text one line each
+ * @param text one line for each input
  */
 record Sources(String text) {
-    /** Of a program's folder, now. */
+    /** Reads the current inputs from a component's distribution directory. */
     static Sources of(Path home) {
         Path own = home.resolve("java");
         Path jvm = Files.isDirectory(own) ? own : Path.of(System.getProperty("java.home"));
@@ -43,7 +44,7 @@ record Sources(String text) {
         }
     }
 
-    /** Whether a file says the same; false if there is none. */
+    /** Returns whether the file exists and lists the same inputs. */
     boolean areThoseOf(Path note) {
         try {
             return Files.readString(note).equals(text);

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes the AOT caches of both programs, as built in {@link ProjectFiles#dist}, by a run in which they do what they do in a cluster: a webhook called, pools, addresses, an announcement, gossip, a handover, a stand-in, a scrape, the end.
+ * Builds the AOT caches of both components in {@link ProjectFiles#dist} from a realistic training run: webhook calls,
+ * pools, allocation, announcement, gossip, a handover, a stand-in, a scrape and shutdown.
  *
- * <p>Does nothing where they are up to date. Exit codes: 0 made, 1 something failed, 2 it cannot run here.
+ * <p>It does nothing if the caches are up to date. The exit code is 0 on success, 1 on failure, and 2 for a missing
+ * prerequisite.
  */
 public final class Training {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -49,11 +51,11 @@ public final class Training {
     }
 
     private static boolean isUpToDate() {
-        Path nowhere = Path.of(""); // nothing is recorded
+        Path nowhere = Path.of(""); // unused, because nothing is recorded
         return ofController(nowhere).isUpToDate() && ofSpeaker(nowhere).isUpToDate();
     }
 
-    /** Trains and ends the JVM. */
+    /** Runs the training and exits the JVM. */
     public static void main(String[] args) {
         if (isUpToDate()) {
             return;
@@ -76,7 +78,7 @@ public final class Training {
         System.exit(0);
     }
 
-    /** Building one takes minutes, which nobody expects of this. */
+    /** Does not install the API server, because that can take minutes. */
     private static Optional<String> noApiServer() {
         return Binaries.present().isPresent()
                 ? Optional.empty()
@@ -85,8 +87,8 @@ public final class Training {
 
     private void run() {
         Map<String, String> record = controllerClasses.begin();
-        // Without recording: classes in the cache are loaded at every start, and a certificate is made at the first
-        // only.
+        // Create the certificate without recording. Only the first start needs those classes, but every start loads the
+        // whole cache.
         LoopbackWebhook.withCertificate(lab);
         Node first = lab.nodes().getFirst();
         Program controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
@@ -128,7 +130,7 @@ public final class Training {
                 () -> !lab.client().arp(addresses.getLast()).isEmpty());
     }
 
-    /** As in every rolling update. Classes that had to be loaded then would take most of a second of a CPU quota. */
+    /** Every rolling update uses a stand-in. Loading its classes then would take most of a second under a CPU limit. */
     private void standIn(Program other, String address) {
         Node node = lab.nodes().getLast();
         other.awaitReady(LIMIT);
@@ -138,7 +140,7 @@ public final class Training {
                 address + " at " + node,
                 () -> lab.client().arp(address).stream()
                         .anyMatch(answer -> answer.mac().equals(mac)));
-        Await.pause(Duration.ofSeconds(1)); // they test whether frames in another name pass
+        Await.pause(Duration.ofSeconds(1)); // wait for the anti-spoofing check
         other.kill();
         await("a stand-in for " + node, () -> !lab.client().arp(address).isEmpty());
     }

@@ -1,7 +1,7 @@
 /**
- * Training runs: both programs do once what they do in a cluster, and the JVM keeps the classes they needed in an AOT cache.
+ * Runs both components through a typical workload, so that the JVM stores the classes they use in an AOT cache.
  *
- * <p>Owns the caches below the folder of the built programs. One thread. Not pure. Source: docs/development/adr/0016, JEP 483, JEP 514.
+ * <p>The package is single-threaded. See docs/development/adr/0016, JEP 483 and JEP 514.
  */
 @NullMarked
 package dev.metallbj.lab.training;

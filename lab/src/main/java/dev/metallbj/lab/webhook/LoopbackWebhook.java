@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The webhook of a lab's controller, called by its API server on the loopback interface that they share, through a name that it resolves itself. */
+/**
+ * Registers the controller's webhook in a lab. The API server calls it on their shared loopback interface, through an
+ * ExternalName Service.
+ */
 public final class LoopbackWebhook {
     private static final int PORT = 9443;
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -40,14 +43,14 @@ public final class LoopbackWebhook {
               sideEffects: None
             """;
 
-    /** Makes the controller serve it, see {@link Lab#startController(String...)}. */
+    /** The flags that make the controller serve the webhook, for {@link Lab#startController(String...)}. */
     public static final List<String> FLAGS = List.of("--webhook-mode=enabled", "--webhook-port=" + PORT);
 
     private LoopbackWebhook() {}
 
     /**
-     * Registers it and lets a controller make its certificate, so that the next ones find it, as after the first start in a cluster. From then on pools
-     * and advertisements can only be written while a controller runs with {@link #FLAGS}.
+     * Registers the webhook and runs a controller once to create its certificate, as the first start in a cluster does.
+     * Afterwards, pools and advertisements can be written only while a controller runs with {@link #FLAGS}.
      */
     public static void withCertificate(Lab lab) {
         lab.apiServer()

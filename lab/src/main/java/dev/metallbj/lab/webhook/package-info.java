@@ -1,4 +1,4 @@
-/** The controller's admission webhook where there is no Pod network. */
+/** Connects the controller's admission webhook in a lab, which has no Pod network. */
 @NullMarked
 package dev.metallbj.lab.webhook;
 

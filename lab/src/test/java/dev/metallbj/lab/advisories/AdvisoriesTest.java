@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of advisories, from bills as the build writes them and a server that answers as OSV's API is documented. */
+/** Tests the advisories page with a realistic SBOM and a local server that follows the documented OSV API. */
 class AdvisoriesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final LocalDate TODAY = LocalDate.of(2026, 1, 2);
@@ -164,7 +164,7 @@ class AdvisoriesTest {
 
     private SequencedSet<Dependency> dependencies() throws IOException {
         Path bill = Files.writeString(folder.resolve("image.cdx.json"), BILL);
-        // Those of two processors name the same packages.
+        // The SBOMs of two architectures list the same packages.
         return BillOfMaterials.read(List.of(bill, bill));
     }
 
@@ -172,7 +172,7 @@ class AdvisoriesTest {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Ids by the name of a package. */
+    /** Serves the given advisory IDs, by package name. */
     private void serve(Map<String, List<String>> ids) {
         server.createContext("/v1/querybatch", exchange -> {
             JsonNode query = JSON.readTree(exchange.getRequestBody());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API server on loopback: no root needed. */
+/** Tests the API server on loopback, which needs no root. */
 @Tag("api")
 class ApiServerIT {
     private static final String WIDGETS = """

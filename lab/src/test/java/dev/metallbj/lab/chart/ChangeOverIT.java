@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * From MetalLB's manifests to this project and back, by the commands of docs/guides/migration.md. Each test begins with MetalLB installed, and all have the same
- * objects of users, which outlive all that is done here.
+ * Tests the migration from MetalLB's manifests and back, with the commands of docs/guides/migration.md. Each test
+ * begins with MetalLB installed. All tests share the same user objects, which must survive.
  */
 @Tag("chart")
 class ChangeOverIT {
@@ -39,7 +39,7 @@ class ChangeOverIT {
         commands = new DocumentedCommands(cluster, folder);
         String manifests = MetalLb.manifests(folder);
         cluster.kubectl("apply", "-f", manifests);
-        // Its controller would check the pools, and does not run here.
+        // MetalLB's controller would validate the pools, but it does not run here.
         cluster.kubectl("delete", "validatingwebhookconfigurations", "--all");
         objects = UsersObjects.create(cluster);
         cluster.kubectl("apply", "-f", manifests);
@@ -54,7 +54,7 @@ class ChangeOverIT {
         MetalLb.controllerStarts(cluster);
     }
 
-    /** At the first attempt something of another owner is in the way of one object; when it is gone, the same command does the rest. */
+    /** The first attempt fails on a conflicting object. After that is deleted, the same command succeeds. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void byHelm(int version) {

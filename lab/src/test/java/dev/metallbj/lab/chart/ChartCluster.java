@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A real API server into which the chart is installed. There is no kubelet: {@link #startController} runs what the Deployment says, inside this JVM.
- * There is no way to a webhook either; a test that writes pools installs without.
+ * A real API server to install the chart into. There is no kubelet, so {@link #startController} runs the Deployment's
+ * controller in this JVM. Webhooks are unreachable, so a test that writes pools must disable them.
  */
 final class ChartCluster implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
@@ -45,7 +45,9 @@ final class ChartCluster implements AutoCloseable {
     private final Path folder;
     private Optional<Helm> helm4 = Optional.empty();
 
-    /** @param folder for helm and the values files */
+    /**
+     * @param folder the directory for Helm's files and the values files
+     */
     ChartCluster(Path folder) {
         this.folder = folder;
         this.helm = Helm.of(folder, server.kubeconfig());
@@ -56,7 +58,7 @@ final class ChartCluster implements AutoCloseable {
         return helm;
     }
 
-    /** By its major version. */
+    /** Returns the Helm of a major version. */
     Helm helm(int version) {
         if (version == 3) {
             return helm;
@@ -67,7 +69,7 @@ final class ChartCluster implements AutoCloseable {
         return helm4.get();
     }
 
-    /** As a person at this machine. */
+    /** Runs kubectl as the administrator. */
     String kubectl(String... arguments) {
         return new Kubectl(kubectlProgram(), server.kubeconfig()).run(arguments);
     }
@@ -84,7 +86,7 @@ final class ChartCluster implements AutoCloseable {
         return server.client();
     }
 
-    /** Installs or upgrades the release {@code metallb}; there is nobody to wait for. */
+    /** Installs or upgrades the release {@code metallb}. It does not wait, because no Pods run. */
     String upgrade(String chart, String values) {
         return helm.run("upgrade", "--install", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(folder, values));
     }
@@ -93,7 +95,7 @@ final class ChartCluster implements AutoCloseable {
         helm.run("uninstall", "metallb", "-n", SYSTEM);
     }
 
-    /** The controller's, as the Deployment in the API has it. */
+    /** Returns the controller's container from the live Deployment. */
     Container controllerContainer() {
         return client().apps()
                 .deployments()
@@ -107,7 +109,7 @@ final class ChartCluster implements AutoCloseable {
                 .getFirst();
     }
 
-    /** Both programs are this project's, as the chart has them, and nothing of MetalLB's is left in their objects. */
+    /** Asserts that both workloads run this project's image, with nothing of MetalLB left in their specs. */
     void assertOurs() {
         var apps = client().apps();
         var controller = apps.deployments()
@@ -116,7 +118,7 @@ final class ChartCluster implements AutoCloseable {
                 .require()
                 .getSpec();
         assertEquals(IMAGE, controllerContainer().getImage());
-        // Two controllers that do not know of each other would undo each other's work.
+        // Two controllers without a common Lease would undo each other's work.
         assertEquals(
                 0, controller.getStrategy().getRollingUpdate().getMaxSurge().getIntVal());
         var speaker = apps.daemonSets()
@@ -135,7 +137,7 @@ final class ChartCluster implements AutoCloseable {
         assertEquals("Webhook [v1]", conversion());
     }
 
-    /** How BGPPeers are converted: the strategy, and the versions in which a webhook is asked. */
+    /** Returns the conversion strategy of BGPPeers, and the review versions of its webhook. */
     String conversion() {
         var conversion = client().apiextensions()
                 .v1()
@@ -149,9 +151,9 @@ final class ChartCluster implements AutoCloseable {
                 : conversion.getStrategy() + " " + conversion.getWebhook().getConversionReviewVersions();
     }
 
-    /** As before any installation of a chart: without releases, and without what outlives them. */
+    /** Deletes all releases and the objects that outlive them. */
     void empty() {
-        // The API server tries to delete a kind that it does not serve yet again after minutes only.
+        // If a CRD is deleted before it is served, the API server retries only after several minutes.
         UsersObjects.awaitKinds(this);
         kubectl("delete", "validatingwebhookconfigurations,crds", "--all");
         kubectl(
@@ -163,7 +165,7 @@ final class ChartCluster implements AutoCloseable {
         kubectl("delete", "clusterroles,clusterrolebindings", "-l", "app.kubernetes.io/name=metallb");
     }
 
-    /** Runs the controller as the Deployment says, but for its ports, which several on one machine cannot share. */
+    /** Starts the controller with the Deployment's settings, except for the ports, which must be free. */
     Controller startController() {
         Container container = controllerContainer();
         Map<String, String> environment = new HashMap<>();
@@ -186,7 +188,7 @@ final class ChartCluster implements AutoCloseable {
         }
     }
 
-    /** Until it is ready and, being alone, leads. */
+    /** Starts the controller and waits until it is ready and the leader. */
     Controller runController() {
         Controller controller = startController();
         await(
@@ -195,7 +197,7 @@ final class ChartCluster implements AutoCloseable {
         return controller;
     }
 
-    /** A controller comes up, and writes what it writes for its webhooks. */
+    /** Runs a controller until it has configured its webhooks. */
     void controllerStarts() {
         try (Controller controller = startController()) {
             await(
@@ -205,7 +207,7 @@ final class ChartCluster implements AutoCloseable {
         }
     }
 
-    /** An object of a manifest as it is now. */
+    /** Fetches the live version of a rendered object. */
     GenericKubernetesResource live(JsonNode rendered) {
         var all = client().genericKubernetesResources(
                         rendered.at("/apiVersion").asText(),
@@ -216,7 +218,7 @@ final class ChartCluster implements AutoCloseable {
                 : all.withName(name).require();
     }
 
-    /** Objects of ours by {@code Kind/name}. */
+    /** Lists the metallb.io objects of these kinds, by {@code Kind/name}. */
     Map<String, GenericKubernetesResource> objects(String version, String... kinds) {
         Map<String, GenericKubernetesResource> found = new HashMap<>();
         for (String kind : kinds) {
@@ -230,7 +232,7 @@ final class ChartCluster implements AutoCloseable {
         return found;
     }
 
-    /** The uids of pools and advertisements, by {@code Kind/name}. */
+    /** Returns the UIDs of pools and advertisements, by {@code Kind/name}. */
     Map<String, String> uids() {
         return objects("v1beta1", "IPAddressPool", "L2Advertisement").entrySet().stream()
                 .collect(Collectors.toMap(

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the chart renders; no cluster, no root. A call of helm takes a tenth of a second. */
+/** Tests what the chart renders, without a cluster or root. Each Helm call takes about 0.1 s. */
 @Tag("chart")
 class ChartIT {
     private static final String DEPLOYMENT = "Deployment/metallb-controller";
@@ -160,7 +160,7 @@ class ChartIT {
                 json("{\"type\": \"RollingUpdate\", \"rollingUpdate\": {\"maxSurge\": 0, \"maxUnavailable\": 1}}"),
                 plain.get(DEPLOYMENT).at("/spec/strategy"));
         assertTrue(plain.find("PodDisruptionBudget/metallb-controller").isEmpty());
-        // Every copy of the original's values says so much.
+        // Every copy of MetalLB's values contains this setting.
         assertEquals(
                 plain.text(),
                 Charts.render(helm, folder, "controller: {strategy: {type: RollingUpdate}}")
@@ -179,7 +179,7 @@ class ChartIT {
         }
     }
 
-    /** The speaker's health port is open on each node; only its kubelet has to reach it. */
+    /** The speaker's health port is on the host network, but only the local kubelet needs it. */
     @Test
     void theSpeakersHealthIsForItsNodeAlone() {
         JsonNode speaker = plain.container(DAEMON_SET);
@@ -228,7 +228,7 @@ class ChartIT {
                 Serialization.unmarshal(file, new TypeReference<Map<String, Set<String>>>() {}));
     }
 
-    /** The speaker has a list of its own where there is no file, and reads the file once: another name of the ConfigMap starts it anew. */
+    /** Without the file, the speaker uses its default list. It reads the file once, so a new name forces a restart. */
     @Test
     void noInterfaceIsExcludedWhereTheValuesSaySo() {
         Rendered rendered = Charts.render(helm, folder, "speaker: {excludeInterfaces: {enabled: false}}");
@@ -262,7 +262,7 @@ class ChartIT {
         assertFalse(args(plain, DAEMON_SET).toString().contains("health-probe-port"));
     }
 
-    /** To helm a key without a value says that the default is to be deleted; to people it is a section whose lines they commented out. */
+    /** Helm treats a key without a value as a deletion of the default, but users mean a commented-out section. */
     @Test
     void whatIsEmptiedIsTheDefault() throws Exception {
         JsonNode values = new ObjectMapper()
@@ -465,7 +465,7 @@ class ChartIT {
         assertTrue(rendered.get("ClusterRole/metallb:controller").toString().contains("tokenreviews"));
     }
 
-    /** By that name people select what speaks HTTPS: MetalLB has it so. */
+    /** As with MetalLB, users select HTTPS endpoints by the port name. */
     @Test
     void whatScrapesHttpsFindsThePortsByTheirName() {
         Rendered rendered = Charts.render(helm, folder, """
@@ -530,7 +530,7 @@ class ChartIT {
         assertFalse(rendered.get("Role/metallb-controller").toString().contains("metallb-webhook-cert"));
     }
 
-    /** As ArgoCD needs it: no cluster is asked, nothing is random, nothing that the controller writes later is there. */
+    /** Argo CD needs this: no cluster lookups, no random values, and no fields that the controller writes later. */
     @Test
     void isTheSameEveryTime() {
         String values = Charts.file(

@@ -10,18 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The chart, and where the values files of users are. */
+/** Renders the chart and locates sample values files. */
 final class Charts {
     static final String CHART = ProjectFiles.get("helm/metallb").toString();
 
     private Charts() {}
 
-    /** Renders for the release {@code metallb} in {@code metallb-system}, which costs a tenth of a second. */
+    /** Renders the release {@code metallb} in {@code metallb-system}, which takes about 0.1 s. */
     static Rendered render(Helm helm, Path folder, String values, String... arguments) {
         return Rendered.of(helm.run(withValues(folder, values, arguments)));
     }
 
-    /** What helm says to values that are wrong. */
+    /** Returns Helm's error message for invalid values. */
     static String refusal(Helm helm, Path folder, String values) {
         Helm.Answer answer = helm.ask(withValues(folder, values));
         if (answer.code() == 0) {
@@ -37,7 +37,7 @@ final class Charts {
         return all.toArray(String[]::new);
     }
 
-    /** A values file with this text. */
+    /** Writes a values file and returns its path. */
     static String file(Path folder, String values) {
         try {
             return Files.writeString(Files.createTempFile(folder, "values", ".yaml"), values)
@@ -47,7 +47,7 @@ final class Charts {
         }
     }
 
-    /** Those of this project, and those that the project started from where they are at hand. */
+    /** Lists the project's sample values files, and the optional ones from real installations. */
     static List<Path> valuesFiles() {
         List<Path> files = new ArrayList<>(below(ProjectFiles.get("lab/manifests")));
         SeedManifests.find().ifPresent(seeds -> files.addAll(below(seeds)));

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Most people keep the whole {@code values.yaml} of the chart that they started with. Each of its keys means here what it meant there. */
+/** Most users keep a full copy of the {@code values.yaml} of MetalLB's chart. Tests that each key keeps its effect. */
 @Tag("chart")
 class CopiedValuesIT {
-    /** What is off in all copies, and then nowhere to be seen. */
+    /** Enables the features that all copies leave disabled, so that their settings appear in the output. */
     static final String ALL_ON = """
             prometheus:
               scrapeAnnotations: true
@@ -45,7 +45,7 @@ class CopiedValuesIT {
 
     private static final String PROBE = "(controller|speaker)\\.(\\w+Probe)";
 
-    /** Where in the {@link #view} the value of a key is found again. */
+    /** Maps each key to the JSON pointer at which its value appears in the {@link #view}. */
     private static final Map<Pattern, String> MEANINGS = patterns(
             PROBE + "\\.(\\w+(?:Threshold|Seconds))",
             "/$1/container/$2/$3",
@@ -118,7 +118,7 @@ class CopiedValuesIT {
             "prometheus\\.prometheusRule\\.addressPoolUsage\\.thresholds",
             "/on/alerts/usage");
 
-    /** What is said elsewhere in this class, and what means something only with HTTPS. */
+    /** The keys that are checked separately, and those that apply only with HTTPS. */
     private static final Pattern OTHERWISE =
             Pattern.compile("(controller|speaker)\\.image\\.\\w+|prometheus\\.serviceMonitor\\.\\w+\\.tlsConfig\\..*");
 
@@ -182,7 +182,7 @@ class CopiedValuesIT {
         assertEquals(List.of(), unknown);
     }
 
-    /** Of a copy of 0.16 only some lines are left: then nobody can tell, and the notes say how. */
+    /** A partial copy of the 0.16 values cannot be recognized, so the chart's notes explain how to enable HTTPS. */
     @Test
     void onlyAWholeCopyOf016MeansHttpsByItself() {
         assertFalse(Charts.render(helm, folder, "prometheus: {metricsPort: 9120}")
@@ -201,14 +201,14 @@ class CopiedValuesIT {
                         key != null && (key.effect() == Schema.Effect.NONE || key.effect() == Schema.Effect.GONE));
     }
 
-    /** It is known itself, or what is in it is free. */
+    /** Returns whether the key is used, or is inside a free-form value that is used. */
     private static boolean isUsed(String path) {
         return above(path).stream()
                 .map(schema.keys()::get)
                 .anyMatch(key -> key != null && key.effect() == Schema.Effect.USED);
     }
 
-    /** The path and those of the sections that it is in. */
+    /** Returns the path and all of its parents. */
     private static List<String> above(String path) {
         List<String> paths = new ArrayList<>(List.of(path));
         for (int dot = path.lastIndexOf('.'); dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
@@ -227,7 +227,7 @@ class CopiedValuesIT {
                 || (value.isContainerNode() ? value.isEmpty() : value.asText().isEmpty());
     }
 
-    /** What is empty there is to be empty here, too: nothing is added to it. */
+    /** Returns this chart's default, which must be empty where MetalLB's is, because Helm would merge the two. */
     private static String emptyHere(String path) {
         JsonNode value = ours.at("/" + path.replace('.', '/'));
         return isEmpty(value) ? "" : value.toString();
@@ -244,7 +244,7 @@ class CopiedValuesIT {
         return "no test knows what it means";
     }
 
-    /** The objects, and what is in them in a form in which a pointer finds it. Under "has" is all that is there, as true. */
+    /** Arranges the rendered objects for lookup by JSON pointer. Under "has", everything that exists maps to true. */
     private static ObjectNode view(Rendered rendered) {
         ObjectNode view = new ObjectMapper().createObjectNode();
         rendered.objects().forEach((name, object) -> {
@@ -282,7 +282,7 @@ class CopiedValuesIT {
         return view;
     }
 
-    /** The rules by the names of their values. */
+    /** Indexes the alerting rules by their keys in the values. */
     private static ObjectNode alerts(JsonNode rules) {
         Map<String, JsonNode> byName = new LinkedHashMap<>();
         rules.at("/spec/groups/0/rules")

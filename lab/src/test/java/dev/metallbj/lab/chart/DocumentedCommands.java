@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The commands of docs/guides/migration.md, run as they stand there, with the files that the page speaks of around them. The chart comes from the project's folder
- * {@code helm}, not from a registry, and what waits for Pods is left out, because nothing runs any here.
+ * Runs the commands of docs/guides/migration.md, with the files that the guide refers to. It uses the local chart
+ * instead of a registry, and omits waiting for Pods, because none run here.
  */
 final class DocumentedCommands {
     private static final int LIMIT_SECONDS = 60;
@@ -36,9 +36,9 @@ final class DocumentedCommands {
     }
 
     /**
-     * Runs the commands below a mark.
+     * Runs the code block that follows a marker.
      *
-     * @param helm the major version; the page says what Helm 4 needs besides
+     * @param helm the major version; Helm 4 gets the extra flag that the guide describes
      */
     void run(String mark, int helm) {
         String commands = block(mark, "")

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which images the chart takes for this program, which for MetalLB's, and what it says about those. */
+/** Tests how the chart distinguishes this project's images from MetalLB's, and how it rejects the latter. */
 @Tag("chart")
 class ImagesIT {
     @TempDir
@@ -26,7 +26,7 @@ class ImagesIT {
         helm = Helm.without(folder);
     }
 
-    /** The originals' defaults say nothing but "the program's own image". */
+    /** MetalLB's default image values are treated as a request for the chart's own image. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.15.3}}                 | localhost/metallb-java:VERSION
@@ -77,7 +77,7 @@ class ImagesIT {
         assertTrue(refusal.contains("    repository: registry.example/you/metallb-java\n"), refusal);
     }
 
-    /** This program under whatever name somebody gave to it. */
+    /** Users may push this project's image under any name. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             speaker: {image: {repository: registry.example/you/metallb-java}}                   | registry.example/you/metallb-java:VERSION

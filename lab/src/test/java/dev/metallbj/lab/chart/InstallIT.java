@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart in a real API server: installation, upgrade, removal, and what becomes of pools and addresses. */
+/** Tests install, upgrade and uninstall on a real API server, and their effect on pools and IPs. */
 @Tag("chart")
 class InstallIT {
     private static final String WITHOUT_WEBHOOKS = "\ncontroller: {webhookMode: disabled}\n";
@@ -162,7 +162,7 @@ class InstallIT {
         assertEquals(Set.of("IPAddressPool/primary", "L2Advertisement/primary"), seen);
     }
 
-    /** Also after the controller has written its authority into the webhook configuration. */
+    /** This also holds after the controller has written its CA bundle into the webhook configuration. */
     @Test
     void whatIsAppliedTwiceIsNotChanged() {
         String notes = cluster.upgrade(
@@ -182,7 +182,7 @@ class InstallIT {
             assertEquals(before, versions());
             assertEquals(webhooks, configuration());
 
-            // As ArgoCD or kubectl apply --server-side would.
+            // Apply the manifest as Argo CD or kubectl apply --server-side would.
             String manifest = cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM);
             cluster.server().manifests().applyText(manifest, SYSTEM, Map.of());
             Map<String, String> applied = versions();
@@ -213,7 +213,7 @@ class InstallIT {
         return names;
     }
 
-    /** The resource versions of all objects of the release. */
+    /** Returns the resourceVersions of all objects in the release. */
     private static Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         String manifest = cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM);
@@ -264,7 +264,7 @@ class InstallIT {
         return ingress.isEmpty() ? "" : ingress.getFirst().getIp();
     }
 
-    /** As a user of the repository does it, but for {@code --wait}: nothing runs Pods here. */
+    /** Follows a user's steps, except for {@code --wait}, because no Pods run here. */
     @Test
     void aRepositoryServesIt() throws Exception {
         Path files = Files.createDirectories(folder.resolve("repository"));

@@ -17,19 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** MetalLB as clusters have it: objects laid out as those of its chart and of its manifests, and what its controller adds to them. */
+/** Simulates a MetalLB installation: the objects of its chart or manifests, and its controller's writes. */
 final class MetalLb {
     private static final Path RESOURCES = ProjectFiles.get("lab/src/test/resources/dev/metallbj/lab/chart");
 
-    /** As its controller's writes are recorded in {@code managedFields}. */
+    /** The field manager of MetalLB's controller. */
     private static final String MANAGER = "controller";
 
     private MetalLb() {}
 
     /**
-     * Writes its chart.
+     * Writes a chart with MetalLB's layout.
      *
-     * @param unknown plural names of the kinds that this version does not have
+     * @param unknown the plural names of the kinds that this version lacks
      */
     static String chart(Path folder, String version, List<String> unknown) {
         try {
@@ -54,7 +54,7 @@ final class MetalLb {
         }
     }
 
-    /** Writes its manifests into one file, as it is published. */
+    /** Writes the manifests into a single file, as MetalLB publishes them. */
     static String manifests(Path folder) {
         try {
             List<String> documents = new ArrayList<>();
@@ -69,7 +69,9 @@ final class MetalLb {
         }
     }
 
-    /** Its controller makes the key of gossip, and tells the API server whom to trust when it calls the webhooks. */
+    /**
+     * Simulates the start of MetalLB's controller, which creates the gossip key and injects the webhooks' CA bundle.
+     */
     static void controllerStarts(ChartCluster cluster) {
         cluster.server()
                 .manifests()
@@ -105,7 +107,10 @@ final class MetalLb {
                 patch);
     }
 
-    /** Ours keep what they do not know, as needed for its objects; only MetalLB's has a webhook with a certificate that is none of its own. */
+    /**
+     * Reuses this project's CRDs, which preserve unknown fields, and adds MetalLB's conversion webhook with its
+     * placeholder certificate.
+     */
     private static String definition(Path file) throws IOException {
         String text = Files.readString(file);
         return file.getFileName().toString().startsWith("bgppeers.")

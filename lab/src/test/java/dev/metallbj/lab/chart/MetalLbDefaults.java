@@ -14,24 +14,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What MetalLB's charts had as their defaults, as {@code metallb-keys.txt} lists them. */
+/** The default values of MetalLB's charts, from {@code metallb-keys.txt}. */
 final class MetalLbDefaults {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String VERSIONS = "# Versions: ";
     private static final List<String> LINES = lines();
 
     /**
-     * A key of theirs.
+     * A key in MetalLB's values.
      *
-     * @param first the first version that has this value, of {@link #versions}
-     * @param last the last one
-     * @param value empty where the key only stands in a comment
+     * @param first the first of the {@link #versions} that has this value
+     * @param last the last version that has it
+     * @param value empty if the key appears only in a comment
      */
     private record Key(String first, String last, String path, Optional<JsonNode> value) {}
 
     private MetalLbDefaults() {}
 
-    /** One of each sort, oldest first. */
+    /** Returns one version for each distinct set of defaults, oldest first. */
     static List<String> versions() {
         return LINES.stream()
                 .filter(line -> line.startsWith(VERSIONS))
@@ -40,12 +40,12 @@ final class MetalLbDefaults {
                 .orElseThrow();
     }
 
-    /** Every key that there was. */
+    /** Returns the keys of all versions. */
     static List<String> paths() {
         return keys().stream().map(Key::path).distinct().toList();
     }
 
-    /** The value of each key that has one in a version. */
+    /** Returns the keys that have a value in a version, with their values. */
     static Map<String, JsonNode> of(String version) {
         List<String> versions = versions();
         int index = versions.indexOf(version);
@@ -58,7 +58,7 @@ final class MetalLbDefaults {
         return values;
     }
 
-    /** The whole {@code values.yaml} of a version, as far as helm can tell. */
+    /** Returns JSON that is equivalent to a version's complete {@code values.yaml}. */
     static String file(String version) {
         ObjectNode file = JSON.createObjectNode();
         of(version).forEach((path, value) -> {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The chart of a release, whose image is made for some processors only: where the programs go, and what the other nodes are told. */
+/** Tests a released chart whose image supports only some CPU architectures: scheduling, and Events on other nodes. */
 @Tag("chart")
 class ProcessorsIT {
     private static final String CHART_FILE = "metallb-" + ProjectFiles.version() + ".tgz";
@@ -37,7 +37,7 @@ class ProcessorsIT {
     private static final String DAEMON_SET = "DaemonSet/metallb-speaker";
     private static final String IMAGE = "registry.example/you/metallb-java:7";
 
-    /** Stands for the requirement in what is expected below. */
+    /** Replaces the placeholder MADE in the expected values below. */
     private static final String MADE = "{key: kubernetes.io/arch, operator: In, values: [amd64, arm64]}";
 
     @TempDir
@@ -67,7 +67,7 @@ class ProcessorsIT {
         assertEquals(Optional.of("amd64,arm64"), told(rendered));
     }
 
-    /** One of a user's terms is enough for a node, so each has to ask for the processor. */
+    /** Node selector terms are ORed, so each of the user's terms must require the architecture. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {matchExpressions: [{key: a, operator: Exists}]}                       | {matchExpressions: [{key: a, operator: Exists}, MADE]}
@@ -209,7 +209,7 @@ class ProcessorsIT {
                 cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(folder, values)));
     }
 
-    /** For which processors the controller is told that there are speakers. */
+    /** Returns the speaker architectures that the chart passes to the controller. */
     private static Optional<String> told(Rendered rendered) {
         for (JsonNode variable : rendered.container(DEPLOYMENT).path("env")) {
             if (variable.path("name").asText().equals("METALLB_PROCESSORS")) {

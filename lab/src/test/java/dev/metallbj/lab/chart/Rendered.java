@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the chart gives for some values.
+ * The chart's rendered output.
  *
- * @param text as helm printed it
- * @param objects by {@code Kind/name}
+ * @param text Helm's output
+ * @param objects the parsed objects, by {@code Kind/name}
  */
 record Rendered(String text, Map<String, JsonNode> objects) {
 
@@ -40,12 +40,12 @@ record Rendered(String text, Map<String, JsonNode> objects) {
         return Optional.ofNullable(objects.get(name));
     }
 
-    /** The Pod's template of a workload. */
+    /** Returns the Pod template of a workload. */
     JsonNode pod(String name) {
         return get(name).at("/spec/template");
     }
 
-    /** The first container of a workload. */
+    /** Returns the first container of a workload. */
     JsonNode container(String name) {
         return pod(name).at("/spec/containers/0");
     }

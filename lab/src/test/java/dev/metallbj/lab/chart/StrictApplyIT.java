@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the chart renders and what its refusals show, with a real {@code kubectl apply} that takes no field which the API server does not know. */
+/** Applies the chart's output, and the manifests in its error messages, with strict {@code kubectl} validation. */
 @Tag("chart")
 class StrictApplyIT {
     private static final String KINDS =
@@ -39,7 +39,7 @@ class StrictApplyIT {
         kubectl = new Kubectl(Binaries.find().kubectl(), cluster.server().kubeconfig());
         kubectl.run("apply", "--validate=strict", "-f", KINDS);
         kubectl.run("wait", "--for=condition=Established", "-f", KINDS);
-        // The definitions; they are the same in all tests.
+        // Install the CRDs, which are the same in all tests.
         apply(cluster.helm().run("template", "metallb", Charts.CHART, "-n", ChartCluster.SYSTEM));
     }
 
@@ -110,7 +110,7 @@ class StrictApplyIT {
                 specs);
     }
 
-    /** As it was in MetalLB's ConfigMap, and as it is found there. */
+    /** Covers both the content of MetalLB's old ConfigMap and the ConfigMap itself. */
     @Test
     void theTextOfTheOldConfigMapIsReadToo() {
         String text = """
@@ -184,17 +184,17 @@ class StrictApplyIT {
     }
 
     private static String rendered(String values, String... arguments) {
-        // What is there of the release is nobody's: the definitions would only take time.
+        // Omit the CRDs, which are already installed and slow to apply.
         return Charts.render(cluster.helm(), folder, values, arguments)
                 .text()
                 .replaceAll("(?s)\n---\n# Source: metallb/templates/crds.yaml.*?(?=\n---\n)", "");
     }
 
-    /** The specs of the objects that a refusal shows, after they were applied as it says. */
+    /** Applies the manifests in an error message, and returns the specs of the resulting objects. */
     private static Map<String, String> appliedFrom(String refusal) {
         UsersObjects.awaitKinds(cluster);
         cluster.deletePools();
-        // Nobody answers it here.
+        // The webhook is unreachable here.
         kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");
         kubectl.run("delete", "bgppeers,bgpadvertisements,bfdprofiles,communities", "--all", "-n", ChartCluster.SYSTEM);
         apply(refusal.substring(refusal.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
@@ -208,7 +208,7 @@ class StrictApplyIT {
     }
 
     private static void apply(String manifest) {
-        // A Pod cannot be changed; helm deletes it before it tests again.
+        // A Pod is immutable, so delete it first, as helm test does.
         kubectl.run("delete", "pod", "metallb-test", "-n", ChartCluster.SYSTEM, "--ignore-not-found");
         kubectl.run("apply", "--validate=strict", "-n", ChartCluster.SYSTEM, "-f", Charts.file(folder, manifest));
     }

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * This chart over MetalLB's, and back: Helm patches what has the same name, deletes what is not rendered any more, and would so delete custom resources
- * with their definitions. Also over the charts of this project's earlier releases, and back.
+ * Tests upgrades from MetalLB's chart and from this project's earlier releases, and the rollbacks. Helm deletes
+ * whatever a chart no longer renders, so a missing CRD would delete all of its custom resources.
  */
 @Tag("chart")
 class UpgradeFromMetalLbIT {
@@ -51,7 +51,7 @@ class UpgradeFromMetalLbIT {
         cluster.empty();
     }
 
-    /** {@code with}: the major versions of Helm, of the one that has installed MetalLB and of the one that upgrades. */
+    /** {@code with} holds two major versions of Helm: the one that installs MetalLB, and the one that upgrades. */
     @ParameterizedTest
     @CsvSource({
         "0.13.12, 3 3, bgpsessionstates configurationstates servicebgpstatuses servicel2statuses",
@@ -77,7 +77,7 @@ class UpgradeFromMetalLbIT {
                         .list()
                         .getItems()
                         .size());
-        // What only MetalLB has is gone.
+        // The objects that only MetalLB's chart has are deleted.
         assertNull(cluster.client()
                 .configMaps()
                 .inNamespace(SYSTEM)
@@ -85,7 +85,7 @@ class UpgradeFromMetalLbIT {
                 .get());
         objects.assertKept();
         if (upgrading == 4) {
-            // What it writes could be in the way of a server-side apply only.
+            // The controller's writes can conflict only with server-side apply.
             cluster.controllerStarts();
         }
 
@@ -99,7 +99,7 @@ class UpgradeFromMetalLbIT {
         objects.assertKept();
     }
 
-    /** As Argo CD does it: all that a chart renders, by {@code kubectl apply} as its own manager. */
+    /** Like Argo CD, applies the chart's whole output with {@code kubectl apply} under its own field manager. */
     @ParameterizedTest
     @ValueSource(strings = {"--server-side --force-conflicts", "--server-side=false"})
     void asArgoCdAppliesItAndBack(String how) {
@@ -187,7 +187,7 @@ class UpgradeFromMetalLbIT {
         cluster.kubectl(command.toArray(String[]::new));
     }
 
-    /** From the repository's history; a copy without it skips the test. */
+    /** Extracts the chart from Git history. Skips the test if the clone lacks the commit. */
     private static String released(String commit) {
         Path archive = folder.resolve(commit + ".tar");
         try {

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What users of MetalLB have, and want to have afterwards: an object of each kind, and a Service with an address. */
+/** The user objects that a migration must preserve: at least one of each kind, and a Service with an IP. */
 final class UsersObjects {
     private static final Map<String, String> VERSIONS = Map.of("BGPPeer", "v1beta2");
     private static final String[] KINDS = {
@@ -42,7 +42,7 @@ final class UsersObjects {
         assertEquals(7, uids.size());
     }
 
-    /** Makes them; the kinds are there, or will be in a moment. Nobody must be asked by a webhook yet. */
+    /** Waits for the CRDs and creates the objects. No validating webhook may be active yet. */
     static UsersObjects create(ChartCluster cluster) {
         awaitKinds(cluster);
         cluster.server().manifests().applyText(OBJECTS, SYSTEM, Map.of());
@@ -61,7 +61,7 @@ final class UsersObjects {
         return new UsersObjects(cluster);
     }
 
-    /** They are the same ones, not others of the same names, and the Service has its address. */
+    /** Asserts that the objects have their original UIDs and that the Service has its IP. */
     void assertKept() {
         awaitKinds(cluster);
         assertEquals(uids, uids());
@@ -82,7 +82,7 @@ final class UsersObjects {
         return uids;
     }
 
-    /** For a moment after a change of its definition a kind answers 429, and a new one is not in the discovery yet. */
+    /** Shortly after a CRD changes, its kind responds with 429. A new kind is also missing from discovery at first. */
     static void awaitKinds(ChartCluster cluster) {
         ChartCluster.await(() -> "all kinds are served", () -> {
             try {

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The ways of docs/guides/migration.md under traffic: a client that knows the address loses no request, and one of them keeps nobody waiting. */
+/**
+ * Tests the procedures of docs/guides/migration.md under traffic. A client that has resolved the IP loses no request,
+ * and only replacing everything at once delays new clients.
+ */
 @NeedsCluster
 class ChangeOverE2eIT {
-    /** Questions on a busy machine go without an answer for a moment whoever is asked. */
+    /** On a busy machine, ARP requests can go unanswered briefly even without a migration. */
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
     private static final Duration START_OF_A_SPEAKER = Duration.ofSeconds(20);

@@ -29,14 +29,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * One cluster's life, in order: installation within the limits that users set, drains, a deleted Pod, a rolled DaemonSet, a power cut,
- * an upgrade, an uninstallation. A client uses the Service all the time.
+ * Tests a cluster's lifecycle in order while a client continuously uses the Service: installation with resource limits,
+ * an upgrade, speaker restarts, drains, node failures and an uninstall.
  */
 @NeedsCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterE2eIT {
-    /** What kubelet sets for the whole machine where it is not kept from it. */
+    /** The host-wide sysctls that the kubelet changes unless it is prevented. */
     private static final List<String> MACHINE_SETTINGS = List.of(
             "vm/overcommit_memory",
             "vm/panic_on_oom",
@@ -45,8 +45,8 @@ class ClusterE2eIT {
             "kernel/keys/root_maxkeys");
 
     /**
-     * So many in a second. Fewer than these may go without an answer while an address moves and the machine is busy: two speakers and a client share two
-     * cores here. Requests may not.
+     * One second of ARP requests. Fewer than these may go unanswered while an IP moves, because two speakers and a
+     * client share two cores. No HTTP request may fail.
      */
     private static final int QUESTIONS = 100;
 
@@ -113,7 +113,10 @@ class ClusterE2eIT {
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
     }
 
-    /** Both programs are replaced, by others without limits; those within limits hand over slowly (docs/reference/performance.md, "Planned moves"). */
+    /**
+     * The upgrade removes the limits. Speakers with limits hand over slowly (docs/reference/performance.md, "Planned
+     * moves").
+     */
     @Test
     @Order(3)
     void anUpgradeLosesNoRequestAndBreaksNoConnection() {
@@ -148,7 +151,7 @@ class ClusterE2eIT {
         assertAllStay();
     }
 
-    /** Its process lives on for the drain time after it has left gossip. */
+    /** The speaker's process keeps running for the drain time after it has left gossip. */
     @Test
     @Order(7)
     void aSpeakerWithBgpSessionsIsReplacedAsWell() {
@@ -192,7 +195,7 @@ class ClusterE2eIT {
         assertNothingLost("uncordon", disturbances().uncordon(node));
     }
 
-    /** The Pods go from node to node, and only a node with one takes requests. */
+    /** The Pods move between nodes, and only a node with a Pod accepts requests. */
     @Test
     @Order(11)
     void rollingTheUsersProgramLosesNothingWithLocalTraffic() {
@@ -215,12 +218,15 @@ class ClusterE2eIT {
         assertBrief(goAndComeBack("reboot", disturbances()::shutDown));
     }
 
-    /** Requests get lost all the same: until Kubernetes has noticed, other nodes send them to Pods that are no more, and later to some that are not yet. */
+    /**
+     * Checks only the ARP outage. HTTP requests do fail, because Kubernetes routes some to dead Pods until it notices
+     * the failure, and later to Pods that are not running yet.
+     */
     private static void assertBrief(Disturbance seen) {
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
     }
 
-    /** The announcing node goes and is back later, which moves nothing again. */
+    /** Stops the announcing node and starts it again, which must not move any IP back. */
     private Disturbance goAndComeBack(String what, Function<ClusterNode, Disturbance> going) {
         ClusterNode node = disturbances().announcer();
         try (StayingUsers users = StayingUsers.connect(cluster(), installation())) {
@@ -252,7 +258,7 @@ class ClusterE2eIT {
         assertEquals(Optional.of(ip), installation().address());
     }
 
-    /** {@code helm install ... && kubectl apply -f pools.yaml}: the controller validates what was stored before it was there. */
+    /** With {@code helm install ... && kubectl apply -f pools.yaml}, the controller validates the pools later. */
     @Test
     @Order(15)
     void poolsMayBeAppliedBeforeAnythingRuns() {

@@ -14,14 +14,17 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A test on a real cluster; skipped, with the reason printed, on a machine where none can be built. Run by {@code make e2e} only. */
+/**
+ * Marks a test on a real cluster, which only {@code make e2e} runs. It is skipped, with a reason, if the machine cannot
+ * run one.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("e2e")
 @ExtendWith(NeedsCluster.Condition.class)
 public @interface NeedsCluster {
 
-    /** Asks {@link ClusterRequirements}. */
+    /** Checks the {@link ClusterRequirements} and that the image is built. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The chart on a cluster whose machines, Pods and Services have IPv6 addresses only. */
+/** Tests the chart on a cluster whose hosts, Pods and Services have only IPv6 addresses. */
 @NeedsCluster
 class WithoutIpv4E2eIT {
     private static final String POOL = """

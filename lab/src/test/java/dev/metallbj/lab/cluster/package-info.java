@@ -1,4 +1,4 @@
-/** The product by image and chart on a real cluster ({@code make e2e}); see {@code dev.metallbj.lab.cluster}. */
+/** Tests the image and chart on a real cluster ({@code make e2e}). */
 @NullMarked
 package dev.metallbj.lab.cluster;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/guides/backup.md, run as they stand there: from one API server to another one that is empty. */
+/** Runs the commands of docs/guides/backup.md to back up one API server and restore to an empty one. */
 @Tag("api")
 class BackupIT {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -58,7 +58,7 @@ class BackupIT {
         assertEquals(3, addresses.size());
         assertEquals(KINDS.size(), specs.size());
         try (ApiServer fresh = ApiServer.builder().startOnLoopback()) {
-            // What the chart makes first.
+            // The chart would create these first.
             fresh.manifests().installCrds(ProjectFiles.get("crds/manifests"));
             fresh.manifests().createNamespace(SYSTEM);
             run(fresh, script("restore"));
@@ -75,7 +75,7 @@ class BackupIT {
         }
     }
 
-    /** The block of commands that follows a mark of the page. */
+    /** Returns the code block that follows a marker in the guide. */
     private static String script(String part) throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/guides/backup.md"));
         String mark = "<!-- tested: " + part + " -->\n```\n";

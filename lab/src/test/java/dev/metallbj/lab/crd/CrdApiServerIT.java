@@ -51,7 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The real API server accepts and refuses what behaviour 1 says, with the manifests in {@code crds/manifests}. */
+/** Tests that a real API server with the CRDs in {@code crds/manifests} validates objects as in behaviour 1. */
 @Tag("api")
 class CrdApiServerIT {
     private static final String NAMESPACE = "metallb-system";
@@ -299,7 +299,7 @@ class CrdApiServerIT {
         assertTrue(refusal.contains("cannot be changed"), refusal);
     }
 
-    /** The definition is first put back to what was released: no schema at all. */
+    /** The CRD is first reset to its released form, which had no schema. */
     @Test
     void aPeerStoredWithoutASchemaStaysWholeAndIsNamed() {
         var definition = client.apiextensions().v1().customResourceDefinitions().withName("bgppeers.metallb.io");
@@ -319,7 +319,7 @@ class CrdApiServerIT {
 
         var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
         assertEquals(stored.getAdditionalProperties(), unchecked.require().getAdditionalProperties());
-        // Without a limit the answer is 429 until the API server has filled its cache again.
+        // Without a limit, the response is 429 until the API server has refilled its cache.
         List<BGPPeer> peers = client.resources(BGPPeer.class)
                 .inNamespace(NAMESPACE)
                 .list(new ListOptionsBuilder().withLimit(1000L).build())
@@ -339,7 +339,7 @@ class CrdApiServerIT {
         assertNull(unchecked.get());
     }
 
-    /** A changed definition takes effect a moment later. */
+    /** A CRD change takes effect after a short delay. */
     private static void awaitPeersChecked(boolean checked) {
         assertTrue(Await.until(Duration.ofSeconds(20), () -> {
             try {
@@ -412,7 +412,7 @@ class CrdApiServerIT {
         return create("v1beta1", kind, name, body);
     }
 
-    /** Strict, as {@code kubectl apply} is: a field that the schema does not know is an error. */
+    /** Uses strict validation, as {@code kubectl apply} does, so an unknown field is an error. */
     private static GenericKubernetesResource create(String version, String kind, String name, String body) {
         GenericKubernetesResource object = parse(body);
         object.setApiVersion("metallb.io/" + version);
@@ -454,7 +454,7 @@ class CrdApiServerIT {
     }
 
     private static JsonNode table(String plural) throws Exception {
-        // For a moment after its definition a kind is served, but answers 429 to every list.
+        // Shortly after its CRD is created, a kind is served but responds to every list with 429.
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         HttpResponse<String> response = askTable(plural);
         while (response.code() == TOO_MANY_REQUESTS && System.nanoTime() - end < 0) {
@@ -465,7 +465,7 @@ class CrdApiServerIT {
         return new ObjectMapper().readTree(response.body());
     }
 
-    /** As {@code kubectl get} asks. */
+    /** Requests the table format, as {@code kubectl get} does. */
     private static HttpResponse<String> askTable(String plural) throws Exception {
         URI uri = URI.create(client.getMasterUrl() + "apis/metallb.io/v1beta1/namespaces/" + NAMESPACE + "/" + plural);
         HttpClient http = client.getHttpClient();

@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A container of the image, made by runc as containerd would: read-only root, a tmpfs on /tmp, the network of a node. One thread. */
+/**
+ * Runs the image with runc as containerd would: with a read-only root, a tmpfs on /tmp, and a node's network. Not
+ * thread-safe.
+ */
 final class Container implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
@@ -37,14 +40,12 @@ final class Container implements AutoCloseable {
     private final Child child;
 
     /**
-     * What its Pod says.
+     * The container's settings, as in a Pod spec.
      *
-     * @param name of the container
-     * @param user uid and gid
-     * @param capabilities all that it gets
-     * @param argv program and flags
-     * @param environment of the program
-     * @param files folder that it may read, at the same path
+     * @param user both the UID and the GID
+     * @param capabilities its complete capability set
+     * @param argv the command and its flags
+     * @param files a directory that is mounted read-only at the same path
      */
     record Spec(
             String name,
@@ -115,9 +116,9 @@ final class Container implements AutoCloseable {
     }
 
     /**
-     * Waits until it says that it is ready.
+     * Waits until the container is ready.
      *
-     * @throws IllegalStateException if it does not; the message has the end of its log
+     * @throws IllegalStateException if it exits or the wait times out; the message includes the end of its log
      */
     void awaitReady() {
         if (!Await.until(READY_LIMIT, () -> !child.isAlive() || isReady()) || !child.isAlive()) {
@@ -134,7 +135,7 @@ final class Container implements AutoCloseable {
         }
     }
 
-    /** A line of the program's /proc/PID/status, as {@code CapEff}, without its key. */
+    /** Returns a value from the process's /proc/PID/status, such as {@code CapEff}. */
     String status(String key) throws IOException {
         String pid = JSON.readTree(Commands.run("runc", "--root", state.toString(), "state", id))
                 .get("pid")
@@ -171,7 +172,7 @@ final class Container implements AutoCloseable {
         return log().stream().filter(condition).findFirst();
     }
 
-    /** SIGTERM, as the kubelet sends it; returns what the program ended with. */
+    /** Sends SIGTERM, as the kubelet does, and returns the exit code. */
     int stop() {
         return child.stop(STOP_LIMIT);
     }

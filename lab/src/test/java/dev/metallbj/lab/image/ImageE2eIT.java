@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both programs of the image work with no more rights than the chart gives them. */
+/** Tests that both components of the image work with only the privileges that the chart grants. */
 @NeedsImage
 class ImageE2eIT {
     private static final int NOBODY = 65534;
@@ -117,7 +117,7 @@ class ImageE2eIT {
         return new Container.Spec("speaker", 0, List.of("CAP_NET_RAW"), List.of("/speaker"), environment, files);
     }
 
-    /** What a Pod has mounted, readable for everybody. */
+    /** Creates the world-readable files that a Pod would mount. */
     private Path files(Lab lab, String user) throws IOException {
         Path files = folder(folder.resolve(user));
         copy(lab.apiServer().kubeconfig(user), files.resolve("kubeconfig"));

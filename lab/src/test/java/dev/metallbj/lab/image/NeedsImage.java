@@ -15,14 +15,17 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A test of the image in the lab; skipped, with the reason printed, where it is not built or runc is missing. Run by {@code make e2e} only. */
+/**
+ * Marks a test of the image, which only {@code make e2e} runs. It is skipped, with a reason, if the image or runc is
+ * missing.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("e2e")
 @ExtendWith(NeedsImage.Condition.class)
 @interface NeedsImage {
 
-    /** Looks for what is needed. */
+    /** Checks the prerequisites. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

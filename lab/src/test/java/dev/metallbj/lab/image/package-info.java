@@ -1,7 +1,6 @@
 /**
- * The image as it was built, started the way a container runtime starts it.
- *
- * <p>Owns the unpacked image. Not pure. Must not know how the image is built. Source: the OCI image and runtime specifications.
+ * Tests the built image by starting it as a container runtime does, following the OCI image and runtime specifications.
+ * The tests do not depend on how the image is built.
  */
 @NullMarked
 package dev.metallbj.lab.image;

@@ -60,7 +60,7 @@ class CgroupIT {
         assertTrue(cgroup.memoryPeak() > 0);
         assertTrue(cgroup.workingSet() <= cgroup.memoryPeak());
         assertNotEquals(Duration.ZERO, cgroup.cpuTime());
-        // A tenth of one CPU: the rest of the time it waited.
+        // With a tenth of a CPU, the process is throttled most of the time.
         assertTrue(
                 took.toMillis() > 4 * cgroup.cpuTime().toMillis(), () -> took + " for " + cgroup.cpuTime() + " of CPU");
         assertNotEquals(Duration.ZERO, cgroup.throttled());
@@ -93,7 +93,7 @@ class CgroupIT {
         Path folder = cgroup.processFiles().getFirst().getParent();
         new Processes(run)
                 .start(Command.of("sleep", List.of("sleep", "60"))
-                        .within(cgroup)); // no shell, whose child would outlive it
+                        .within(cgroup)); // no shell, because its child would outlive it
         assertTrue(Files.exists(folder));
         run.close();
         assertFalse(Files.exists(folder));

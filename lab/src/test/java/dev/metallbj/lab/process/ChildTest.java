@@ -57,7 +57,7 @@ class ChildTest {
 
         child.pause();
         assertTrue(child.isAlive());
-        Await.until(Duration.ofMillis(100), () -> false); // what it printed before has arrived
+        Await.until(Duration.ofMillis(100), () -> false); // let earlier output arrive
         int atRest = lines.size();
         Await.until(Duration.ofMillis(200), () -> false);
         assertEquals(atRest, lines.size());

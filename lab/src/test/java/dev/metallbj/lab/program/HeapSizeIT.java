@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the start scripts give {@code -Xmx}: whoever has more Services than fit into 100Mi raises the container's limit, and the heap follows. */
+/** Tests that the start scripts derive {@code -Xmx} from the container's memory limit, so that raising it is enough. */
 class HeapSizeIT {
     @ParameterizedTest
     @CsvSource({"80, 40", "100, 40", "200, 115", "8000, 1024"})

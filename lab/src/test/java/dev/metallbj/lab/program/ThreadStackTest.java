@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the start scripts say about stacks, by page size and processor: the JVM refuses less than 448k on pages of 64 KiB. */
+/** Tests the start scripts' JVM flags by page size and architecture. With 64 KiB pages, the JVM needs 448k stacks. */
 class ThreadStackTest {
     @TempDir
     Path folder = Path.of("");

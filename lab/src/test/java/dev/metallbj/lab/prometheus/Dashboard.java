@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What Grafana would ask Prometheus for the chart's dashboard. */
+/** Extracts the PromQL queries of the chart's Grafana dashboard. */
 final class Dashboard {
     private static final Pattern SERIES = Pattern.compile("\\b(metallb|jvm|process)_[a-z0-9_]+");
 
     private Dashboard() {}
 
-    /** The queries, by panel and letter, with all variables set to all. */
+    /** Returns the queries by panel and reference ID, with every variable set to match all values. */
     static SortedMap<String, String> queries() {
         SortedMap<String, String> queries = new TreeMap<>();
         try {
@@ -44,7 +44,7 @@ final class Dashboard {
                 .replaceAll("\"\\$(pool|node)\"", "\".*\"");
     }
 
-    /** The names of series in a query. */
+    /** Returns the metric names in a query. */
     static Set<String> series(String query) {
         Set<String> names = new TreeSet<>();
         Matcher name = SERIES.matcher(query);

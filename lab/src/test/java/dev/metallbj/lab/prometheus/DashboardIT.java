@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard's form, and its way into the chart. What it shows: {@link PrometheusIT}. */
+/** Tests the dashboard's layout and its ConfigMap in the chart. {@link PrometheusIT} tests its queries. */
 @Tag("chart")
 class DashboardIT {
     @TempDir

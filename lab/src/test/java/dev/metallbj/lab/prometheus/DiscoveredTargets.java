@@ -22,10 +22,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What Prometheus' discovery in Kubernetes finds for the roles pod and endpoints, with all the labels about it that rules look at, written to files that
- * Prometheus reads: {@code pod.json} and {@code endpoints.json}. Asked for with Prometheus' own rights.
+ * Simulates Prometheus's Kubernetes service discovery for the roles pod and endpoints. It lists the targets with
+ * Prometheus's own RBAC permissions, and writes them with their meta labels to {@code pod.json} and
+ * {@code endpoints.json}.
  *
- * <p>Source: Prometheus documentation, "Configuration", kubernetes_sd_config.
+ * <p>See kubernetes_sd_config in the Prometheus documentation, "Configuration".
  */
 final class DiscoveredTargets {
     private static final String META = "__meta_kubernetes_";
@@ -34,7 +35,9 @@ final class DiscoveredTargets {
 
     private DiscoveredTargets() {}
 
-    /** @param token of Prometheus' service account */
+    /**
+     * @param token the token of Prometheus's service account
+     */
     static void write(Lab lab, String token, String namespace, Path folder) throws IOException {
         Config config = new ConfigBuilder(
                         Config.fromKubeconfig(lab.apiServer().kubeconfig().toFile()))
@@ -70,7 +73,7 @@ final class DiscoveredTargets {
         }
     }
 
-    /** None of our Pods' objects names a port here, so each is one target without one. */
+    /** The lab's Pods declare no ports, so each is one target without a port. */
     private void add(Pod pod) {
         add(pod.getStatus().getPodIP(), labelsOf(pod));
     }
@@ -130,7 +133,7 @@ final class DiscoveredTargets {
         labels.forEach((name, value) -> all.put(META + name, value));
     }
 
-    /** As Prometheus turns a label or annotation of Kubernetes into a part of a label of its own. */
+    /** Converts a Kubernetes label or annotation key as Prometheus does. */
     static String sanitized(String key) {
         return key.replaceAll("[^a-zA-Z0-9_]", "_");
     }

@@ -20,7 +20,7 @@ final class MetricsPage {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z0-9_]+)` \\| (\\w+) \\| (.*) \\| (.+) \\|$");
     private static final Pattern LABEL = Pattern.compile("([a-zA-Z_]+)=\"");
 
-    /** What is said of one family. */
+    /** The documentation of one metric family. */
     record Row(String type, SortedSet<String> labels, String meaning) {}
 
     private final SortedMap<String, Row> rows;
@@ -48,12 +48,12 @@ final class MetricsPage {
         }
     }
 
-    /** The families of the page. */
+    /** Returns the documented families, by name. */
     SortedMap<String, Row> rows() {
         return rows;
     }
 
-    /** What the page says otherwise than a scrape; a line each. */
+    /** Returns one line for each scraped family that differs from the page. */
     List<String> differences(String scrape) {
         List<String> differences = new ArrayList<>();
         families(scrape).forEach((name, family) -> {
@@ -64,7 +64,7 @@ final class MetricsPage {
         return differences;
     }
 
-    /** Every family that a scrape shows. */
+    /** Parses the families in a scrape. */
     static Map<String, Row> families(String scrape) {
         Map<String, String> help = comments(scrape, "HELP");
         return comments(scrape, "TYPE").entrySet().stream()
@@ -94,7 +94,7 @@ final class MetricsPage {
         });
         labels.remove("le");
         if (labels.contains("peer") && family.matches("metallb_(bgp|bfd)_.*")) {
-            labels.add("vrf"); // empty for the default VRF, and so left out of a scrape
+            labels.add("vrf"); // empty for the default VRF, so a scrape omits it
         }
         return labels;
     }

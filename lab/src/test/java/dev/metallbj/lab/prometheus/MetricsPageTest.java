@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/metrics.md has every series that the sources declare, also those that show themselves rarely, and no other. */
+/** Tests that docs/reference/metrics.md lists exactly the metrics that the source declares, including rare ones. */
 class MetricsPageTest {
-    // Where one is declared: metrics.counter("name", "help", ...), on one line or several.
+    // Matches a declaration such as metrics.counter("name", "help", ...), on one or more lines.
     private static final Pattern DECLARED = Pattern.compile(
             "[.\\s](gauge|counter|histogram)\\(\\s*\"(metallb_[a-z0-9_]+[a-z0-9])\",\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Pattern NOTE = Pattern.compile("counter\\(metrics, \"(\\w+)\", \"([^\"]+)\"\\)");
@@ -47,7 +47,7 @@ class MetricsPageTest {
     }
 
     private void read(String source) {
-        // A text in two pieces is one text.
+        // Join concatenated string literals.
         String joined = source.replaceAll("\"\\s*\\+\\s*\"", "");
         add(DECLARED.matcher(joined), (type, name, help) -> type + " " + name + ": " + help);
         if (source.contains("class MemberlistMetrics")) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 
-/** What an installed chart and a cluster's own controllers would have put into the API of a lab, as far as Prometheus looks at it. */
+/** Creates the objects that Prometheus needs in a lab, in place of the chart and the Kubernetes controllers. */
 final class MonitoredCluster {
     private static final String OPERATOR = "metallb-system";
     private static final String MONITORING = "monitoring";
@@ -23,7 +23,7 @@ final class MonitoredCluster {
         this.lab = lab;
     }
 
-    /** Applies the Services for scraping, and what Prometheus may read there. */
+    /** Applies the metrics Services, and Prometheus's Role and RoleBinding. */
     void applyServices(RenderedChart chart) {
         for (String kind : new String[] {"Service", "Role", "RoleBinding"}) {
             for (JsonNode object : chart.of(kind)) {
@@ -35,7 +35,7 @@ final class MonitoredCluster {
         }
     }
 
-    /** Applies the manifest of docs/guides/monitoring.md that lets Prometheus get metrics over HTTPS. */
+    /** Applies the RBAC manifest of docs/guides/monitoring.md that lets Prometheus scrape over HTTPS. */
     void applyDocumentedRights() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/guides/monitoring.md"));
         int at = page.indexOf("nonResourceURLs");
@@ -43,7 +43,7 @@ final class MonitoredCluster {
         apply(page.substring(begin, page.indexOf("```", at)));
     }
 
-    /** Makes a service account in the namespace of Prometheus and returns a token of it. */
+    /** Creates a service account in Prometheus's namespace and returns a token for it. */
     String serviceAccountToken(String account) throws IOException {
         lab.apiServer().manifests().createNamespace(MONITORING);
         apply("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: %s, namespace: %s}\n"
@@ -56,7 +56,7 @@ final class MonitoredCluster {
         return RenderedChart.YAML.readTree(answer).at("/status/token").asText();
     }
 
-    /** Gives the Pod of the controller labels and annotations of the chart; the Pod is made first. */
+    /** Creates the controller's Pod with the chart's labels and annotations, and its endpoint. */
     void controllerPod(RenderedChart chart) {
         lab.kubernetes()
                 .pods()
@@ -88,12 +88,12 @@ final class MonitoredCluster {
         endpoints("metallb-controller-monitor-service", AddressPlan.CONTROL_PLANE.v4(), CONTROLLER_POD);
     }
 
-    /** Gives the Pod of a speaker labels and annotations of the chart. */
+    /** Adds the chart's labels and annotations to a speaker's Pod. */
     void speakerPod(Node node, RenderedChart chart) {
         describe(node.speakerPod(), chart.one("DaemonSet", "-speaker"));
     }
 
-    /** Makes a speaker the one endpoint of the Service for scraping. */
+    /** Makes a speaker the only endpoint of its metrics Service. */
     void speakerEndpoint(Node node) {
         endpoints("metallb-speaker-monitor-service", node.host().addresses().v4(), node.speakerPod());
     }

@@ -37,8 +37,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A real Prometheus and both programs in a lab, with the objects that the chart makes: it picks its targets by the prometheus.io annotations and by what
- * the operator makes of the chart's ServiceMonitors and of one as users have it. The speaker of one of the two nodes serves HTTPS.
+ * Runs a real Prometheus against both components, with the chart's objects. It discovers targets through the
+ * prometheus.io annotations, the chart's ServiceMonitors and a typical user's ServiceMonitor. One of the two speakers
+ * serves HTTPS.
  */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,7 +50,7 @@ class PrometheusIT {
     private static final String V4 = "192.0.2.1";
     private static final String V6 = "2001:db8:100::1";
 
-    /** Dashboards and alerts name these (behaviour 9). */
+    /** The metrics that dashboards and alerts rely on (behaviour 9). */
     private static final Set<String> SPECIFIED = Set.of(
             "metallb_allocator_addresses_total",
             "metallb_allocator_addresses_in_use_total",
@@ -139,7 +140,7 @@ class PrometheusIT {
         assertTrue(Await.until(PATIENCE, prometheus::isReady), () -> "not ready: " + prometheus.log());
     }
 
-    /** Beside layer 2, so that panels and alerts meet an address that both nodes announce. */
+    /** Adds BGP to layer 2, so that the panels and alerts see an IP that both nodes announce. */
     private void announceByBgp() {
         Bird router = new Bird(lab, lab.segment().addClient("bird", 1));
         router.start();
@@ -149,7 +150,7 @@ class PrometheusIT {
         manifests.peer(router, "bfdProfile: patient");
     }
 
-    /** The API server's own will do. */
+    /** Reuses the API server's certificate. */
     private Path certificate() throws IOException {
         Path folder = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
         Path certificate = lab.apiServer().certificateFile();
@@ -209,7 +210,7 @@ class PrometheusIT {
                 "user " + node + " http up"));
         Await.until(PATIENCE, () -> targets().equals(wanted));
         assertEquals(wanted, targets(), () -> prometheus.targets() + prometheus.log());
-        // What a ServiceMonitor with jobLabel calls the job, and what the series of a Service is called then.
+        // A ServiceMonitor with jobLabel takes the job name from that label of the Service.
         assertEquals(
                 "metallb",
                 prometheus
@@ -261,14 +262,13 @@ class PrometheusIT {
                                     .isEmpty()),
                     ip + " is answered for");
         }
-        lab.client().resolve("192.0.2.200", Duration.ofMillis(50)); // of the pool, and nobody's
+        lab.client().resolve("192.0.2.200", Duration.ofMillis(50)); // in the pool, but unassigned
         byte[] claim = ClaimForm.GRATUITOUS_REPLY.frame(
                 MacAddress.parse("02:00:c6:33:65:f1"),
                 IpAddress.parse(V4),
                 lab.client().mac());
-        // As long as speakers that have just started follow the old rules, a claim means nothing to them; a host that
-        // has the
-        // address says so again.
+        // Repeat the claim, as a conflicting host would, because newly started speakers use the old rule set and ignore
+        // it.
         assertTrue(
                 Await.until(PATIENCE, () -> {
                     lab.client().inject(claim);

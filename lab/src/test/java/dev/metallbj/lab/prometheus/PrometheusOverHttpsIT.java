@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Both programs with {@code --metrics-secure}, and a real Prometheus with settings as for MetalLB's own: {@code scheme: https}, any certificate, a token.
+ * Scrapes both components with {@code --metrics-secure} from a real Prometheus, with the settings that MetalLB needs:
+ * {@code scheme: https}, no certificate verification, and a token.
  */
 @NeedsLab
 class PrometheusOverHttpsIT {
@@ -43,7 +44,7 @@ class PrometheusOverHttpsIT {
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
             Node node = lab.nodes().getFirst();
             lab.startController("--metrics-secure").awaitReady(PATIENCE);
-            // As with a Secret that is mounted and does not exist yet.
+            // Simulate an optional Secret that is mounted but does not exist yet.
             Path empty = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
             lab.startSpeaker(node, "--metrics-secure", "--metrics-cert-dir=" + empty)
                     .awaitReady(PATIENCE);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The alerts of the chart, checked and tried by promtool: what makes each fire, and what does not. */
+/** Validates the chart's alerting rules with promtool, and tests when each one fires. */
 class PrometheusRulesIT {
     @TempDir
     Path folder = Path.of("");

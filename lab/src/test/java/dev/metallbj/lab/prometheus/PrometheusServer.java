@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A Prometheus on the control plane's machine of a lab. Ends with the lab. */
+/** Runs Prometheus on a lab's control plane host until the lab ends. */
 final class PrometheusServer {
     private static final int PORT = 9090;
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -34,9 +34,9 @@ final class PrometheusServer {
     }
 
     /**
-     * Starts it; returns at once.
+     * Starts Prometheus without waiting.
      *
-     * @param folder for its data
+     * @param folder its data directory
      */
     static PrometheusServer start(Lab lab, Path configuration, Path folder) {
         Namespace namespace = lab.segment().namespace();
@@ -50,7 +50,7 @@ final class PrometheusServer {
                 namespace, lab.processes().start(Command.of("prometheus", argv).in(namespace)));
     }
 
-    /** Whether it answers: before, each of the questions below fails. */
+    /** Returns whether Prometheus is ready. Until then, the other requests fail. */
     boolean isReady() {
         try {
             return Http.get(namespace, "http://127.0.0.1:" + PORT + "/-/ready", LIMIT, Map.of())
@@ -61,30 +61,30 @@ final class PrometheusServer {
         }
     }
 
-    /** Each target that it found and kept, as it describes it. */
+    /** Returns the active targets. */
     List<JsonNode> targets() {
         return list(get("/api/v1/targets?state=active").path("activeTargets"));
     }
 
-    /** The result of a query at this moment: one entry a series. */
+    /** Runs an instant query, and returns one entry for each series. */
     List<JsonNode> query(String expression) {
         return list(get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
                 .path("result"));
     }
 
-    /** Names of all series it has seen. */
+    /** Returns the names of all metrics that it has scraped. */
     Set<String> names() {
         Set<String> names = new TreeSet<>();
         get("/api/v1/label/__name__/values").forEach(name -> names.add(name.asText()));
         return names;
     }
 
-    /** Each rule with its health and, for alerts, its state. */
+    /** Returns each rule with its health and, for alerts, its state. */
     List<JsonNode> rules() {
         return list(get("/api/v1/rules").at("/groups/0/rules"));
     }
 
-    /** The end of its log. */
+    /** Returns the end of its log. */
     String log() {
         return child.logTail(15);
     }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The objects of the chart, as Helm renders them for a release "metallb" in the namespace "metallb-system". Immutable. */
+/** The chart's objects, rendered for the release "metallb" in the namespace "metallb-system". Immutable. */
 final class RenderedChart {
     static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
@@ -24,10 +24,10 @@ final class RenderedChart {
     }
 
     /**
-     * Renders it.
+     * Renders the chart.
      *
-     * @param home for what helm keeps
-     * @param settings as of {@code --set}
+     * @param home the directory for Helm's files
+     * @param settings values in the syntax of {@code --set}
      */
     static RenderedChart with(Path home, String... settings) {
         List<String> arguments = new ArrayList<>(List.of("template", "metallb"));
@@ -46,14 +46,14 @@ final class RenderedChart {
         }
     }
 
-    /** All of one kind. */
+    /** Returns all objects of a kind. */
     List<JsonNode> of(String kind) {
         return objects.stream()
                 .filter(object -> object.path("kind").asText().equals(kind))
                 .toList();
     }
 
-    /** The one of a kind whose name ends so. */
+    /** Returns the first object of a kind whose name has this suffix. */
     JsonNode one(String kind, String nameEnd) {
         return of(kind).stream()
                 .filter(object -> object.at("/metadata/name").asText().endsWith(nameEnd))
@@ -61,12 +61,12 @@ final class RenderedChart {
                 .orElseThrow(() -> new AssertionError("no " + kind + " " + nameEnd + " in the chart"));
     }
 
-    /** A mapping of text to text, for example labels; empty where there is none. */
+    /** Converts a string map, such as labels. A missing one becomes empty. */
     static Map<String, String> texts(JsonNode mapping) {
         return mapping.isObject() ? YAML.convertValue(mapping, new TypeReference<Map<String, String>>() {}) : Map.of();
     }
 
-    /** One object as YAML, with the mark of a document in front. */
+    /** Formats an object as a YAML document with a leading marker. */
     static String yaml(JsonNode object) {
         try {
             return YAML.writeValueAsString(object);

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Configuration files of Prometheus: pods found by the prometheus.io annotations, and what the Prometheus Operator makes of a ServiceMonitor. Pure.
- * Debian's Prometheus is built without discovery in Kubernetes; {@link DiscoveredTargets} stands in for it, and all the rules are as they would be.
+ * Builds a Prometheus configuration with jobs for the prometheus.io annotations and for ServiceMonitors, as the
+ * Prometheus Operator generates them. Debian's Prometheus lacks Kubernetes service discovery, so
+ * {@link DiscoveredTargets} replaces it; the relabeling rules are the usual ones.
  *
- * <p>Source: Prometheus documentation, "Configuration", file_sd_config and relabel_config; Prometheus Operator, API reference of ServiceMonitor.
+ * <p>See file_sd_config and relabel_config in the Prometheus documentation, and ServiceMonitor in the Prometheus
+ * Operator's API reference.
  */
 final class ScrapeConfiguration {
     /** The job of {@link #byAnnotations}. */
@@ -23,17 +25,17 @@ final class ScrapeConfiguration {
     private final StringBuilder jobs = new StringBuilder();
 
     /**
-     * Without a job yet.
+     * Creates a configuration without jobs.
      *
-     * @param token file with Prometheus' own token, for HTTPS targets
-     * @param targets folder of {@link DiscoveredTargets}
+     * @param token the file with Prometheus's token, for HTTPS targets
+     * @param targets the directory that {@link DiscoveredTargets} writes to
      */
     ScrapeConfiguration(Path token, Path targets) {
         this.token = token;
         this.targets = targets;
     }
 
-    /** Adds the job that many have from Prometheus' own example: pods that ask for it by annotations. */
+    /** Adds the job from Prometheus's example configuration, which scrapes annotated Pods. */
     ScrapeConfiguration byAnnotations() {
         job(
                 ANNOTATIONS,
@@ -52,10 +54,10 @@ final class ScrapeConfiguration {
     }
 
     /**
-     * Adds the job that the operator makes of the first endpoint of a ServiceMonitor.
+     * Adds the job that the operator generates for the first endpoint of a ServiceMonitor.
      *
-     * @param monitor with matchLabels as its selector
-     * @param name of the job
+     * @param monitor a ServiceMonitor whose selector uses matchLabels
+     * @param name the job name
      */
     ScrapeConfiguration byServiceMonitor(JsonNode monitor, String name) {
         JsonNode endpoint = monitor.at("/spec/endpoints/0");
@@ -89,7 +91,7 @@ final class ScrapeConfiguration {
         return this;
     }
 
-    /** The whole file, with the alerts of another one. */
+    /** Returns the configuration, which loads the given rule file. */
     String text(Path alerts) {
         return """
                 global: {scrape_interval: 500ms, scrape_timeout: 500ms, evaluation_interval: 500ms}

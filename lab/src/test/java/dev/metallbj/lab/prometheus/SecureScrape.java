@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** A scrape over HTTPS from the node itself, which trusts any certificate, as {@code curl -k} does. */
+/** Scrapes metrics over HTTPS from the node itself, without verifying the certificate, like {@code curl -k}. */
 final class SecureScrape {
     private static final int LIMIT_MILLIS = 10_000;
 
@@ -26,7 +26,9 @@ final class SecureScrape {
 
     record Reply(int status, String body) {}
 
-    /** @param token that is sent along */
+    /**
+     * @param token the bearer token, if any
+     */
     Reply with(Optional<String> token) throws IOException {
         return node.host().namespace().call(() -> {
             var connection = (HttpsURLConnection)

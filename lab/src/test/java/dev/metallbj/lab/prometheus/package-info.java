@@ -1,4 +1,4 @@
-/** What a real Prometheus makes of our programs: discovery, scrapes, alerts, the dashboard, and the page about all series. */
+/** Tests the components with a real Prometheus: discovery, scrapes, alerts, the dashboard and the metrics reference. */
 @NullMarked
 package dev.metallbj.lab.prometheus;
 

@@ -15,21 +15,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The ways from MetalLB to this project by the commands of docs/guides/migration.md, while a client uses the Service all the time. MetalLB's objects are there as
- * its chart or its manifests lay them out; the programs in them are this project's, which gossip and answer in the same manner, though its controller
- * knows the Lease. Each way begins and ends without either installed. One thread.
+ * Runs the migration procedures of docs/guides/migration.md while a client continuously uses the Service.
+ *
+ * <p>MetalLB's objects are laid out as its chart or manifests create them, but they run this project's components.
+ * Those gossip and announce in the same way, although this controller uses the Lease. Each procedure begins and ends
+ * with nothing installed. Not thread-safe.
  */
 public final class ChangeOvers {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    /** A line with this is for each node, one after the other. */
+    /** A command that contains this placeholder runs for each node in turn. */
     private static final String NODE = "NODE";
 
     private final Cluster cluster;
     private final Installation installation;
     private final Path folder;
 
-    /** With the files that the page speaks of. */
+    /** Creates the files that the guide refers to. */
     public ChangeOvers(Cluster cluster, Installation installation) {
         this.cluster = cluster;
         this.installation = installation;
@@ -43,19 +45,19 @@ public final class ChangeOvers {
         }
     }
 
-    /** From MetalLB's chart: an upgrade of the release. */
+    /** Migrates from MetalLB's chart by upgrading the release. */
     public Disturbance upgrade() {
         installation.helm().run("install", "metallb", original(), "-n", Installation.NAMESPACE, "--create-namespace");
         return watch("metallb-", () -> type(block("chart")));
     }
 
-    /** From MetalLB's manifests at once. */
+    /** Migrates from MetalLB's manifests in one step. */
     public Disturbance replace() {
         applyManifests();
         return watch("", () -> type(block("manifests")));
     }
 
-    /** From MetalLB's manifests, one node after the other. */
+    /** Migrates from MetalLB's manifests one node at a time. */
     public Disturbance nodeByNode() {
         applyManifests();
         Disturbance seen = watch("", () -> {
@@ -76,7 +78,9 @@ public final class ChangeOvers {
         return seen;
     }
 
-    /** @param prefix of the names of what is there before */
+    /**
+     * @param prefix the name prefix of MetalLB's workloads
+     */
     private Disturbance watch(String prefix, Disturbances.Deed deed) {
         type("kubectl -n metallb-system rollout status --timeout=60s deployment/" + prefix + "controller");
         type("kubectl -n metallb-system rollout status --timeout=60s daemonset/" + prefix + "speaker");
@@ -105,7 +109,7 @@ public final class ChangeOvers {
         return ProjectFiles.get("lab/cluster/original").toString();
     }
 
-    /** Runs commands as a person at this machine. */
+    /** Runs shell commands as a user would. */
     private String type(String commands) {
         String inFolder = "cd '" + folder + "'\n" + commands;
         return CommandLine.run(
@@ -127,7 +131,7 @@ public final class ChangeOvers {
                         + installation.helm().program().getParent() + ":" + System.getenv("PATH"));
     }
 
-    /** What stands on the page below a mark, with the chart of the project's folder in place of the published one. */
+    /** Returns the code block after a marker in the guide, with the local chart in place of the published one. */
     private static String block(String mark) {
         try {
             String page = Files.readString(ProjectFiles.get("docs/guides/migration.md"));

@@ -5,24 +5,23 @@ import dev.metallbj.lab.probe.HttpReport;
 import java.time.Duration;
 
 /**
- * What a client saw while something was done to the cluster.
+ * What a client observed during a disruption of the cluster.
  *
  * @param http its requests to the Service, one every 10 ms
- * @param arp its questions who has the Service's address, one every 10 ms
- * @param took from the beginning until all was as it should be
+ * @param arp its ARP requests for the Service's IP, one every 10 ms
+ * @param took the time from the start of the disruption until recovery
  */
 public record Disturbance(HttpReport http, AnswerReport arp, Duration took) {
-    /** Whether every request was answered. A connection that was under way while its address moved may break. */
+    /** Returns whether every request succeeded. A connection that is open while its IP moves may break. */
     public boolean lostNothing() {
         return http.lost() == 0;
     }
 
-    /** The longest time between two questions that were answered, or from the last one to the end. */
+    /** Returns the longest time without an ARP reply, including the time after the last one. */
     public Duration outage() {
         return arp.longestSilence();
     }
 
-    /** For people. */
     @Override
     public String toString() {
         return "HTTP: " + http + "; ARP: " + arp.sent() + " questions, " + arp.unanswered()

@@ -11,39 +11,41 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What administrators and accidents do to a cluster, while a client uses the Service all the time. Each returns when all is as before, with what
- * the client saw. One thread.
+ * Disrupts a cluster with maintenance operations and failures while a client continuously uses the Service. Each method
+ * waits for recovery and returns what the client observed. Not thread-safe.
  */
 public final class Disturbances {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String SPEAKER = "speaker";
     private static final String SPEAKER_PROGRAM = "dev.metallbj.speaker.Speaker";
 
-    /** Sooner than the kubelet would start the speaker again. */
+    /** Shorter than the time in which the kubelet restarts the speaker. */
     private static final Duration SHUTDOWN = Duration.ofMillis(500);
 
     private static final Duration BEFORE = Duration.ofMillis(500);
-    // Until the last answers are no longer waited for.
+    // Long enough for the last ARP requests to time out.
     private static final Duration AFTER = AnswerProbe.ANSWER_LIMIT.plusMillis(200);
 
     private final Cluster cluster;
     private final Installation installation;
     private final String ip;
 
-    /** @param ip the Service's address, which is announced */
+    /**
+     * @param ip the Service's IP, which is already announced
+     */
     public Disturbances(Cluster cluster, Installation installation, String ip) {
         this.cluster = cluster;
         this.installation = installation;
         this.ip = ip;
     }
 
-    /** What is done, by commands. */
+    /** The operation that disrupts the cluster. */
     @FunctionalInterface
     interface Deed {
         void run();
     }
 
-    /** Does it, and watches what a client sees from a moment before until a moment after. */
+    /** Runs the operation, and probes the Service from shortly before until shortly after it. */
     Disturbance measure(Deed deed) {
         try (HttpProbe http = HttpProbe.start(cluster.client(), ip, Installation.PORT);
                 AnswerProbe arp = AnswerProbe.start(cluster.client(), ip, HttpProbe.INTERVAL)) {
@@ -56,12 +58,12 @@ public final class Disturbances {
         }
     }
 
-    /** The node that announces the address. */
+    /** Returns the announcing node. */
     public ClusterNode announcer() {
         return installation.awaitAnnouncer(ip);
     }
 
-    /** {@code kubectl drain} of the announcing node; ends when another node announces the address, and its speaker's log says so. */
+    /** Drains the announcing node, and waits until another node announces the IP and its speaker has logged that. */
     public Disturbance drain(ClusterNode node) {
         return measure(() -> {
             installation.kubectl(
@@ -77,7 +79,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code kubectl uncordon}; wherever the address is, one node announces it. */
+    /** Uncordons a node, and waits until exactly one node announces the IP. */
     public Disturbance uncordon(ClusterNode node) {
         return measure(() -> {
             installation.kubectl("uncordon", node.name());
@@ -85,7 +87,7 @@ public final class Disturbances {
         });
     }
 
-    /** Moves the controller to a node, which announces the address and goes on doing so. */
+    /** Moves the controller to the announcing node, and checks that the node still announces the IP. */
     public void moveController(ClusterNode node) {
         List<String> others = cluster.nodes().stream()
                 .filter(other -> !other.equals(node))
@@ -100,7 +102,7 @@ public final class Disturbances {
         installation.awaitAnnouncer(ip, node, LIMIT);
     }
 
-    /** Deletes the Pod of the announcing speaker; ends when its successor is ready, and the address where it was. */
+    /** Deletes the announcing speaker's Pod, and waits until its replacement is ready and announces the IP. */
     public Disturbance deleteSpeaker(ClusterNode node) {
         return measure(() -> {
             String pod = installation.pod("speaker", node).getMetadata().getName();
@@ -110,7 +112,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code kubectl rollout restart} of the DaemonSet; ends when the address is where it was. */
+    /** Restarts the DaemonSet, and waits until the same node announces the IP. */
     public Disturbance roll(ClusterNode node) {
         return measure(() -> {
             restart();
@@ -123,7 +125,7 @@ public final class Disturbances {
         awaitPods();
     }
 
-    /** {@code helm upgrade --wait} with other values; ends when the address is where it was. */
+    /** Runs {@code helm upgrade --wait} with other values, and waits until the same node announces the IP. */
     public Disturbance upgrade(ClusterNode node, String... values) {
         return measure(() -> {
             installation.upgrade(values);
@@ -132,7 +134,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code helm upgrade --wait} to a chart from elsewhere; ends when one node announces the address. */
+    /** Runs {@code helm upgrade --wait} with another chart, and waits until exactly one node announces the IP. */
     public Disturbance upgradeFrom(String chart, String... values) {
         return measure(() -> {
             installation.upgradeFrom(chart, values);
@@ -141,7 +143,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code helm rollback --wait} to the release before; ends when one node announces the address. */
+    /** Runs {@code helm rollback --wait}, and waits until exactly one node announces the IP. */
     public Disturbance rollBack() {
         return measure(() -> {
             installation.rollBack();
@@ -150,12 +152,12 @@ public final class Disturbances {
         });
     }
 
-    /** Nothing is done for so long. */
+    /** Observes the Service without disrupting it. */
     public Disturbance none(Duration time) {
         return measure(() -> Await.pause(time));
     }
 
-    /** {@code kubectl rollout restart} of the DaemonSet, wherever the address is then. */
+    /** Restarts the DaemonSet, and waits until exactly one node announces the IP. */
     public Disturbance restartSpeakers() {
         return measure(() -> {
             restart();
@@ -163,7 +165,7 @@ public final class Disturbances {
         });
     }
 
-    /** Kills the speaker of each node, one after the other (SIGKILL); ends when all are back, and the address where it was. */
+    /** Sends SIGKILL to each speaker in turn, and waits until all are back and the same node announces the IP. */
     public Disturbance killSpeakers(ClusterNode announcer) {
         return measure(() -> {
             for (ClusterNode node : cluster.nodes()) {
@@ -179,7 +181,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code kubectl rollout restart} of the user's program; ends when one node announces the address, and all is ready. */
+    /** Restarts the sample application, and waits until it is ready and exactly one node announces the IP. */
     public Disturbance rollProgram() {
         return measure(() -> {
             installation.kubectl("rollout", "restart", "deployment/my-app");
@@ -189,8 +191,8 @@ public final class Disturbances {
     }
 
     /**
-     * A node shuts down as for a reboot: its speaker is told to end, nobody tells the API server, and the power goes. Ends when another node announces the
-     * address; returns when the cluster has noticed too.
+     * Shuts a node down as for a reboot: terminates its speaker without notifying the API server, then powers it off.
+     * The measurement ends when another node announces the IP. The method returns when the node's endpoints are gone.
      */
     public Disturbance shutDown(ClusterNode node) {
         Disturbance seen = measure(() -> {
@@ -204,8 +206,8 @@ public final class Disturbances {
     }
 
     /**
-     * Power cut of the announcing node; ends when another node announces the address. Returns when the cluster has noticed too: until then every node
-     * sends requests to Pods that are no more.
+     * Powers off the announcing node. The measurement ends when another node announces the IP. The method returns when
+     * the node's endpoints are gone, because until then all nodes still send requests to its Pods.
      */
     public Disturbance powerOff(ClusterNode node) {
         Disturbance seen = measure(() -> {
@@ -216,7 +218,7 @@ public final class Disturbances {
         return seen;
     }
 
-    /** Power again; ends when all Pods are ready and one node announces the address. */
+    /** Powers a node on, and waits until all Pods are ready and exactly one node announces the IP. */
     public Disturbance powerOn(ClusterNode node) {
         return measure(() -> {
             cluster.powerOn(node);
@@ -225,7 +227,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code helm uninstall --wait}; ends when nobody answers for the address any more. */
+    /** Runs {@code helm uninstall --wait}, and waits until no node replies for the IP. */
     public Disturbance uninstall() {
         return measure(() -> {
             installation.uninstall();
@@ -233,7 +235,7 @@ public final class Disturbances {
         });
     }
 
-    /** {@code helm install --wait} again; ends when the address is announced again. */
+    /** Runs {@code helm install --wait} again, and waits until the IP is announced. */
     public Disturbance installAgain() {
         return measure(() -> {
             installation.install();
@@ -241,7 +243,7 @@ public final class Disturbances {
         });
     }
 
-    /** Waits until all Pods that should be there are ready, the product's and the user's. */
+    /** Waits until the Pods of both components and of the sample application are ready. */
     void awaitPods() {
         for (String object : List.of("deployment/metallb-controller", "daemonset/metallb-speaker")) {
             installation.kubectl("rollout", "status", "-n", Installation.NAMESPACE, object, "--timeout=90s");

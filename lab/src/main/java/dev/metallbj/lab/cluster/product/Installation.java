@@ -22,18 +22,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The chart's release {@code metallb} on a cluster, and a user's Service with Pods behind it. One thread. */
+/** Manages the Helm release {@code metallb} on a cluster, and a sample application with a Service. Not thread-safe. */
 public final class Installation {
-    /** Where the release is. */
+    /** The release's namespace. */
     public static final String NAMESPACE = "metallb-system";
 
-    /** The user's Service, in namespace {@code default}. */
+    /** The sample Service, in the namespace {@code default}. */
     public static final String SERVICE = "my-service";
 
-    /** Its port. */
+    /** The sample Service's port. */
     public static final int PORT = 80;
 
-    /** Values as users write them: both programs within 100m CPU and 100Mi. */
+    /** A values file that limits both components to 100m CPU and 100Mi. */
     public static final String LIMITED = "lab/cluster/values-limited.yaml";
 
     private static final String CHART = "helm/metallb";
@@ -59,7 +59,7 @@ public final class Installation {
         this.helm = Helm.of(cluster.run().folder(), cluster.apiServer().kubeconfig());
     }
 
-    /** The image that {@code make image} leaves. */
+    /** Returns the image archive that {@code make image} builds. */
     public static Path image() {
         return ProjectFiles.image();
     }
@@ -68,13 +68,13 @@ public final class Installation {
         return helm;
     }
 
-    /** {@code helm install --wait}. */
+    /** Runs {@code helm install --wait}. */
     public String install(String... more) {
         return installNow(Stream.concat(Stream.of("--wait", "--timeout", "120s"), Stream.of(more))
                 .toArray(String[]::new));
     }
 
-    /** {@code helm install}, which waits for nothing. */
+    /** Runs {@code helm install} without waiting. */
     public String installNow(String... more) {
         List<String> arguments =
                 new ArrayList<>(List.of("install", "metallb", chart(), "-n", NAMESPACE, "--create-namespace"));
@@ -82,12 +82,12 @@ public final class Installation {
         return helm.run(arguments.toArray(String[]::new));
     }
 
-    /** {@code helm install --wait} of a chart from elsewhere, as the README has it. */
+    /** Runs {@code helm install --wait} with another chart, as in the README. */
     public String installFrom(String chart, String... more) {
         return runWithChart("install", chart, more);
     }
 
-    /** {@code helm upgrade --wait} to a chart from elsewhere. */
+    /** Runs {@code helm upgrade --wait} with another chart. */
     public String upgradeFrom(String chart, String... more) {
         return runWithChart("upgrade", chart, more);
     }
@@ -99,17 +99,17 @@ public final class Installation {
         return helm.run(arguments.toArray(String[]::new));
     }
 
-    /** {@code helm rollback --wait} to the release before. */
+    /** Runs {@code helm rollback --wait} to the previous revision. */
     public String rollBack() {
         return helm.run("rollback", "metallb", "-n", NAMESPACE, "--wait", "--timeout", "120s");
     }
 
-    /** {@code helm test}: the chart's own check of what is installed. */
+    /** Runs {@code helm test}, the chart's own check of the installation. */
     public String test() {
         return helm.run("test", "metallb", "-n", NAMESPACE, "--timeout", "60s");
     }
 
-    /** {@code helm upgrade --wait}: what is not given has the chart's default again (Helm itself would keep the old values if none is given). */
+    /** Runs {@code helm upgrade --wait}, resetting omitted values. Helm would otherwise keep them if none is given. */
     public String upgrade(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "upgrade", "metallb", chart(), "-n", NAMESPACE, "--reset-values", "--wait", "--timeout", "120s"));
@@ -117,7 +117,7 @@ public final class Installation {
         return helm.run(arguments.toArray(String[]::new));
     }
 
-    /** {@code helm uninstall --wait}. */
+    /** Runs {@code helm uninstall --wait}. */
     public String uninstall() {
         return helm.run("uninstall", "metallb", "-n", NAMESPACE, "--wait", "--timeout", "60s");
     }
@@ -126,12 +126,12 @@ public final class Installation {
         return ProjectFiles.get(CHART).toString();
     }
 
-    /** A pool and its advertisement, as users apply them. */
+    /** Applies a pool and its advertisement. */
     public void applyPool() {
         kubectl("apply", "-f", manifest("ipaddresspool.yaml"), "-f", manifest("l2advertisement.yaml"));
     }
 
-    /** The user's program on two nodes, and its Service; waits until the Pods are ready. */
+    /** Deploys the sample application on two nodes with its Service, and waits until the Pods are ready. */
     public void applyService() {
         kubectl("apply", "-f", ProjectFiles.get("lab/cluster/my-app.yaml").toString());
         kubectl("apply", "-f", manifest("service.yaml"));
@@ -139,9 +139,9 @@ public final class Installation {
     }
 
     /**
-     * One more Service of the user's program, whose requests only nodes with a Pod of it take ({@code externalTrafficPolicy: Local}).
+     * Adds a Service with {@code externalTrafficPolicy: Local} for the sample application.
      *
-     * @return its address, which is answered
+     * @return its IP, once it is reachable
      */
     public String applyLocalService() {
         cluster.apiServer().manifests().applyText(LOCAL_SERVICE, "default", Map.of());
@@ -152,11 +152,11 @@ public final class Installation {
                         addresses -> !addresses.isEmpty())
                 .getFirst();
         awaitAnnouncer(ip);
-        get(ip); // kube-proxy learns of it a little later
+        get(ip); // kube-proxy sees the IP slightly later
         return ip;
     }
 
-    /** What the client gets from the Service: the name of the answering Pod's node. */
+    /** Sends a request from the client, and returns the name of the responding Pod's node. */
     public String get(String ip) {
         return Check.await(
                 LIMIT, "an answer from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
@@ -174,7 +174,7 @@ public final class Installation {
         return ProjectFiles.get(MANIFESTS + name).toString();
     }
 
-    /** What an uninstallation must keep, as one text: definitions, the user's objects with their uids, the addresses of Services. */
+    /** Describes what an uninstall must keep: the CRDs, the user's objects with their UIDs, and the Services' IPs. */
     public String kept() {
         return Kept.of(cluster);
     }
@@ -184,29 +184,29 @@ public final class Installation {
         return cluster.kubectl().run(arguments);
     }
 
-    /** Waits until the Service has an address; returns it. */
+    /** Waits until the Service has an IP, and returns it. */
     public String awaitAddress() {
         return Check.await(LIMIT, "an address for the Service " + SERVICE, this::address, Optional::isPresent)
                 .orElseThrow();
     }
 
-    /** The Service's address now. */
+    /** Returns the Service's current IP. */
     public Optional<String> address() {
         return ServiceAddresses.of(cluster.kubernetes(), "default", SERVICE).stream()
                 .findFirst();
     }
 
-    /** Waits until exactly one node answers for an address by ARP; returns it. */
+    /** Waits until exactly one node replies to ARP for an IP, and returns that node. */
     public ClusterNode awaitAnnouncer(String ip) {
         return awaitAnnouncer(ip, "exactly one node that answers for " + ip, LIMIT, node -> true);
     }
 
-    /** Waits until this node alone answers for an address. */
+    /** Waits until only this node replies for an IP. */
     public void awaitAnnouncer(String ip, ClusterNode wanted, Duration limit) {
         awaitAnnouncer(ip, "only " + wanted + " answers for " + ip, limit, wanted::equals);
     }
 
-    /** Waits until another node alone answers for an address; returns it. */
+    /** Waits until exactly one node other than {@code before} replies for an IP, and returns that node. */
     public ClusterNode awaitOtherAnnouncer(String ip, ClusterNode before) {
         return awaitAnnouncer(
                 ip, "another node than " + before + " answers for " + ip, LIMIT, node -> !node.equals(before));
@@ -255,14 +255,14 @@ public final class Installation {
                 .collect(Collectors.toSet());
     }
 
-    /** The Pods with a label, but for those that are being deleted. */
+    /** Lists the Pods that have a label, except terminating ones. */
     public List<Pod> pods(String namespace, String label, String value) {
         return cluster.kubernetes().pods().inNamespace(namespace).withLabel(label, value).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();
     }
 
-    /** The Pod of a component on a node. */
+    /** Returns a component's Pod on a node. */
     public Pod pod(String component, ClusterNode node) {
         return pods(NAMESPACE, "app.kubernetes.io/component", component).stream()
                 .filter(pod -> node.name().equals(pod.getSpec().getNodeName()))
@@ -270,7 +270,7 @@ public final class Installation {
                 .orElseThrow(() -> new IllegalStateException("no Pod of the " + component + " on " + node));
     }
 
-    /** Whether a component's Pod on a node is there and ready. */
+    /** Returns whether a component has a ready Pod on a node. */
     public boolean isReady(String component, ClusterNode node) {
         return runs(component, node)
                 && pod(component, node).getStatus().getConditions().stream()
@@ -278,14 +278,14 @@ public final class Installation {
                                 one.getType().equals("Ready") && one.getStatus().equals("True"));
     }
 
-    /** How often the containers of a component's Pod on a node have ended and were started again. */
+    /** Returns the number of container restarts in a component's Pod on a node. */
     int restarts(String component, ClusterNode node) {
         return pod(component, node).getStatus().getContainerStatuses().stream()
                 .mapToInt(ContainerStatus::getRestartCount)
                 .sum();
     }
 
-    /** Whether a Pod of a component is on a node. */
+    /** Returns whether a component has a Pod on a node. */
     public boolean runs(String component, ClusterNode node) {
         return pods(NAMESPACE, "app.kubernetes.io/component", component).stream()
                 .anyMatch(pod -> node.name().equals(pod.getSpec().getNodeName()));

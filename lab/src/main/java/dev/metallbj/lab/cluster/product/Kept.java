@@ -7,13 +7,13 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import java.util.List;
 import java.util.TreeSet;
 
-/** What must be the same after an uninstallation: definitions, the user's objects with their uids, addresses. */
+/** Lists what an uninstall must keep: the CRDs, the user's objects with their UIDs, and the Services' IPs. */
 final class Kept {
     private static final String GROUP = "metallb.io";
 
     private Kept() {}
 
-    /** All of it as a text. */
+    /** Returns the list as a string. */
     static String of(Cluster cluster) {
         TreeSet<String> kept = new TreeSet<>();
         List<CustomResourceDefinition> definitions =

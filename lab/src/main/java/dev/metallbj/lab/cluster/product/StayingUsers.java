@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A hundred users who stay connected to the user's program, through an address on each node. The Services that it takes stay when this is closed. One thread.
+ * Holds 100 open connections to the sample application, through one IP on each node. The Services that it creates
+ * remain after it is closed. Not thread-safe.
  */
 public final class StayingUsers implements AutoCloseable {
     private static final int CONNECTIONS = 100;
 
-    /** By a hash alone, so many addresses are all but sure to be on each of three nodes. */
+    /** With hash-based placement, this many IPs almost certainly cover all three nodes. */
     private static final int MOST_SERVICES = 15;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -32,7 +33,7 @@ public final class StayingUsers implements AutoCloseable {
     private final Cluster cluster;
     private final Installation installation;
 
-    /** Where each address was when the users came. */
+    /** The announcing node of each IP at the time when the connections were opened. */
     private final Map<String, ClusterNode> entries;
 
     private final HeldConnections connections;
@@ -45,14 +46,14 @@ public final class StayingUsers implements AutoCloseable {
                 HeldConnections.open(cluster.client(), List.copyOf(entries.keySet()), Installation.PORT, CONNECTIONS);
     }
 
-    /** Returns when all of them have been answered. */
+    /** Opens the connections, and waits until each has received a response. */
     public static StayingUsers connect(Cluster cluster, Installation installation) {
         Map<String, ClusterNode> entries = new LinkedHashMap<>();
         for (int i = 1; entries.size() < cluster.nodes().size(); i++) {
             Check.that(i <= MOST_SERVICES, "an address on each node", entries);
             String ip = address(cluster, "stay-" + i);
             ClusterNode node = installation.awaitAnnouncer(ip);
-            // Before kube-proxy knows the address a connection is noted without a Pod, for minutes.
+            // A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes.
             installation.get(ip);
             if (!entries.containsValue(node)) {
                 entries.put(ip, node);
@@ -77,12 +78,12 @@ public final class StayingUsers implements AutoCloseable {
                 .getFirst();
     }
 
-    /** The connections that have ended so far, each with its way and why. */
+    /** Describes the connections that have broken so far, each with its path and cause. */
     public List<String> broken() {
         return broken(held -> true);
     }
 
-    /** Those of them that had nothing to do with a node: neither came in by it nor were answered on it. */
+    /** Describes the broken connections that neither entered through the node nor ended at a Pod on it. */
     public List<String> brokenElsewhere(ClusterNode node) {
         return broken(held ->
                 !node.equals(entries.get(held.ip())) && !held.answeredBy().equals(node.name()));
@@ -96,14 +97,14 @@ public final class StayingUsers implements AutoCloseable {
                 .toList();
     }
 
-    /** Where each address is now. */
+    /** Returns the current announcing node of each IP. */
     public Map<String, ClusterNode> entries() {
         Map<String, ClusterNode> now = new LinkedHashMap<>();
         entries.keySet().forEach(ip -> now.put(ip, installation.awaitAnnouncer(ip)));
         return now;
     }
 
-    /** Whether every address is where it was when they came. */
+    /** Returns whether every IP is on the same node as when the connections were opened. */
     public boolean nothingMoved() {
         return entries().equals(entries);
     }

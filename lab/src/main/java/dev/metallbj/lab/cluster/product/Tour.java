@@ -19,11 +19,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * {@code make cluster}: a real cluster, our product on it by image and chart, and what its users' clients see while nodes are drained and die and
- * the product is upgraded; each step is checked.
+ * Implements {@code make cluster}. It installs the image and chart on a real cluster, and checks what clients observe
+ * during drains, node failures and upgrades.
  *
- * <p>With {@code --keep} the cluster stays up before the disturbances, until Enter. Exit codes: 0 every step held, 1 one did not, 2 it cannot run
- * here, or a wrong argument; on Ctrl-C 130. Nothing is left on the machine in any case.
+ * <p>With {@code --keep}, it skips the disruptions and keeps the cluster up until Enter is pressed. The exit code is 0
+ * if all steps pass, 1 if one fails, 2 for a missing prerequisite or an invalid argument, and 130 on Ctrl-C. The
+ * cluster is always removed.
  */
 public final class Tour {
     private static final String KEEP = "--keep";
@@ -39,9 +40,9 @@ public final class Tour {
     }
 
     /**
-     * Plays it and ends the JVM.
+     * Runs all steps and exits the JVM.
      *
-     * @param args nothing or {@code --keep}
+     * @param args empty or {@code --keep}
      */
     public static void main(String[] args) {
         System.exit(run(List.of(args)));
@@ -98,7 +99,7 @@ public final class Tour {
                 cluster -> NODES + " nodes Ready, images imported");
     }
 
-    /** Ends with an address that is announced. */
+    /** Installs everything, and returns the Service's IP once it is announced. */
     private String install(Installation installation) {
         story.step("Deploy an application on two nodes, with a LoadBalancer Service", () -> {
             installation.applyService();
@@ -141,7 +142,7 @@ public final class Tour {
         Check.equal("the address", Optional.of(ip), installation.address());
     }
 
-    /** Whatever becomes of speakers, an address stays with its node, and so do the connections through it. */
+    /** Checks that IPs stay on their nodes, and connections survive, however speakers are replaced. */
     private void replaceSpeakers(Cluster cluster, Installation installation, Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
         try (StayingUsers users = connect(cluster, installation)) {
@@ -184,7 +185,7 @@ public final class Tour {
         try (StayingUsers users = connect(cluster, installation)) {
             story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), Tour::tell);
             Map<String, ClusterNode> entries = users.entries();
-            // Kubernetes sends requests to the Pods there a little before they run.
+            // Requests may fail here, because Kubernetes routes to the node's Pods shortly before they run.
             story.step("Restore the power", () -> disturbances.powerOn(node), Tour::tell);
             story.step("The connections", () -> {
                 Check.equal("broken connections elsewhere", List.of(), users.brokenElsewhere(node));
@@ -234,7 +235,7 @@ public final class Tour {
         }
     }
 
-    /** False where there is nothing to read from. */
+    /** Returns false if standard input is closed. */
     private static boolean awaitEnter() {
         try {
             return System.in.read() >= 0;

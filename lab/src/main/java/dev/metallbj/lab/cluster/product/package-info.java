@@ -1,8 +1,8 @@
 /**
- * Our product on a real cluster, as its users have it: the image, the chart installed by Helm, a program behind a Service, and what happens to
- * its client when nodes are drained and die and the product is upgraded. {@link dev.metallbj.lab.cluster.product.Tour} shows it.
+ * Installs the image and chart on a real cluster with a sample application, and measures what a client observes during
+ * drains, node failures and upgrades. {@link dev.metallbj.lab.cluster.product.Tour} demonstrates it.
  *
- * <p>Owns nothing but one cluster. One thread. Not pure. Source: the README's install commands, {@code lab/manifests}.
+ * <p>The package is single-threaded. It follows the README's install commands and uses {@code lab/manifests}.
  */
 @NullMarked
 package dev.metallbj.lab.cluster.product;
