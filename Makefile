@@ -32,7 +32,7 @@ demo-bgp: network routers apiserver dist ## Run the BGP demo with a real router.
 	@$(PACKAGE) -Pdemo -Ddemo.args=--bgp
 
 cluster: cluster-parts image ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
-	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.Tour $(if $(KEEP),--keep)
+	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
 .PHONY: check test e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows

@@ -28,19 +28,19 @@ public final class GossipSetup {
 
     private static final int KEY_BYTES = 16;
 
-    private final boolean on;
-    private final Path folder;
+    private final boolean enabled;
+    private final Path directory;
     private final String key;
 
     /**
      * Generates the gossip key.
      *
-     * @param on whether gossip is enabled
-     * @param folder the run's directory, which receives the key
+     * @param enabled whether gossip is enabled
+     * @param directory the run's directory, which receives the key
      */
-    GossipSetup(boolean on, Path folder) {
-        this.on = on;
-        this.folder = folder;
+    GossipSetup(boolean enabled, Path directory) {
+        this.enabled = enabled;
+        this.directory = directory;
         byte[] bytes = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(bytes);
         // Use the same format as the controller.
@@ -55,14 +55,14 @@ public final class GossipSetup {
 
     /** Returns the gossip environment of a node's speaker, which is empty if gossip is disabled. */
     public Map<String, String> environment(Node node) {
-        if (!on) {
+        if (!enabled) {
             return Map.of();
         }
         Map<String, String> environment = new HashMap<>();
         environment.put("METALLB_ML_BIND_ADDR", node.host().addresses().ip());
         environment.put("METALLB_ML_BIND_PORT", Integer.toString(PORT));
         environment.put("METALLB_ML_LABELS", LABELS);
-        environment.put(SECRET_KEY_PATH, folder.resolve("memberlist").toString());
+        environment.put(SECRET_KEY_PATH, directory.resolve("memberlist").toString());
         return environment;
     }
 
@@ -100,7 +100,7 @@ public final class GossipSetup {
     /** Creates a directory with one file, like a volume mount. */
     private Path write(String name, String file, String content) {
         try {
-            Path mount = Files.createDirectories(folder.resolve(name));
+            Path mount = Files.createDirectories(directory.resolve(name));
             Files.writeString(mount.resolve(file), content);
             return mount;
         } catch (IOException e) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Checks the prerequisites of a {@link Lab}. A standalone API server needs none of them. Thread-safe. */
 public final class Requirements {
     // Checked once, because the result does not change while the JVM runs.
-    private static final Optional<String> MISSING = examine();
+    private static final Optional<String> MISSING = findMissing();
 
     private Requirements() {}
 
@@ -20,14 +20,15 @@ public final class Requirements {
         return MISSING;
     }
 
-    private static Optional<String> examine() {
-        return root().or(() -> program("ip", "iproute2"))
-                .or(() -> program("nft", "nftables"))
-                .or(Requirements::libpcap)
-                .or(Requirements::namespaces);
+    private static Optional<String> findMissing() {
+        return checkRoot()
+                .or(() -> checkCommand("ip", "iproute2"))
+                .or(() -> checkCommand("nft", "nftables"))
+                .or(Requirements::checkLibpcap)
+                .or(Requirements::checkNamespaces);
     }
 
-    private static Optional<String> root() {
+    private static Optional<String> checkRoot() {
         try {
             boolean isRoot =
                     Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
@@ -37,13 +38,13 @@ public final class Requirements {
         }
     }
 
-    private static Optional<String> program(String name, String project) {
+    private static Optional<String> checkCommand(String name, String project) {
         return Commands.find(name).isPresent()
                 ? Optional.empty()
                 : Optional.of("the command " + name + " is missing; install " + project);
     }
 
-    private static Optional<String> libpcap() {
+    private static Optional<String> checkLibpcap() {
         // Debian uses the first name, and most other distributions the second.
         return isLoadable("libpcap.so.0.8") || isLoadable("libpcap.so.1")
                 ? Optional.empty()
@@ -60,12 +61,12 @@ public final class Requirements {
     }
 
     /** Root in a container is often not permitted to create network namespaces. */
-    private static Optional<String> namespaces() {
+    private static Optional<String> checkNamespaces() {
         try {
             Commands.run("unshare", "--net", "true");
             return Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of("this root may not make network namespaces: " + e.getMessage());
+            return Optional.of("root is not permitted to create network namespaces here: " + e.getMessage());
         }
     }
 }

@@ -60,11 +60,11 @@ class ArchitectureTest {
     /** These classes are plain values unless they resolve names, which {@link #pureCodeReadsNoClock} forbids. */
     private static final Set<String> IP_ADDRESSES = Set.of("InetAddress", "Inet4Address", "UnknownHostException");
 
-    private static final Set<String> ASKS_THE_NETWORK =
+    private static final Set<String> NAME_RESOLUTION_METHODS =
             Set.of("getByName", "getAllByName", "getLocalHost", "getHostName", "getCanonicalHostName", "isReachable");
 
     @ArchTest
-    static final ArchRule pureCodeKnowsNoEdge = noClasses()
+    static final ArchRule pureCodeDoesNoIo = noClasses()
             .that()
             .resideInAnyPackage(PURE)
             .should()
@@ -87,7 +87,7 @@ class ArchitectureTest {
                     c -> c.getPackageName().equals("java.io") && !c.isEquivalentTo(java.io.Serializable.class)))
             .orShould()
             .dependOnClassesThat(DescribedPredicate.describe(
-                    "are of the network, addresses aside",
+                    "are network classes other than addresses",
                     c -> c.getPackageName().equals("java.net") && !IP_ADDRESSES.contains(c.getSimpleName())))
             .orShould()
             .dependOnClassesThat()
@@ -150,7 +150,7 @@ class ArchitectureTest {
 
     /** The rest of the speaker uses gossip through one interface. */
     @ArchTest
-    static final ArchRule onePackageKnowsMemberlist = noClasses()
+    static final ArchRule onlyOnePackageUsesMemberlist = noClasses()
             .that()
             .resideInAPackage("dev.metallbj.speaker..")
             .and()
@@ -190,7 +190,7 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer();
 
     @ArchTest
-    static final ArchRule onlyCaptureKnowsPcap = noClasses()
+    static final ArchRule onlyCaptureUsesPcap = noClasses()
             .that()
             .resideOutsideOfPackages("dev.metallbj.speaker.capture..", "dev.metallbj.lab..")
             .should()
@@ -208,7 +208,7 @@ class ArchitectureTest {
             String owner = access.getTargetOwner().getName();
             String name = access.getTarget().getName();
             return owner.equals("java.lang.System") && !name.equals("arraycopy") && !name.equals("identityHashCode")
-                    || owner.startsWith("java.net.Inet") && ASKS_THE_NETWORK.contains(name)
+                    || owner.startsWith("java.net.Inet") && NAME_RESOLUTION_METHODS.contains(name)
                     || owner.equals("java.lang.Math") && name.equals("random")
                     || owner.startsWith("java.time.") && name.equals("now");
         });

@@ -39,10 +39,10 @@ class CitationsTest {
     private static final Pattern HEADING = Pattern.compile("([\\w/-]+\\.md), \"([^\"\\\\]+)\"");
 
     /** The pages that the build and the tests generate. */
-    private static final Set<String> MADE = Set.of("contents.md", "page.md", "ADVISORIES.md");
+    private static final Set<String> GENERATED_PAGES = Set.of("contents.md", "page.md", "ADVISORIES.md");
 
     /** Matches citations of documents outside the repository. The test data directories are settings, so they pass. */
-    private static final Pattern ELSEWHERE = Pattern.compile(
+    private static final Pattern EXTERNAL_CITATION = Pattern.compile(
             "(?i)\\bspecs? (?:sections?|rules?|steps?) \\d"
                     + "|(?<![$])\\b(?:spec|design) \"[A-Za-z]|\\bthe spec (?:says|gives|asks)\\b"
                     + "|\\bissue (?:#?\\d|\"[A-Z])|\\bof the[ ]issue\\b|[(]issue\\b"
@@ -95,7 +95,8 @@ class CitationsTest {
         for (Map.Entry<String, String> file : TEXTS.entrySet()) {
             for (MatchResult page : all(PAGE, file.getValue())) {
                 String name = page.group(1);
-                if (!MADE.contains(name.substring(name.lastIndexOf('/') + 1)) && !exists(file.getKey(), name)) {
+                if (!GENERATED_PAGES.contains(name.substring(name.lastIndexOf('/') + 1))
+                        && !exists(file.getKey(), name)) {
                     missing.add(file.getKey() + ": " + name);
                 }
             }
@@ -130,10 +131,11 @@ class CitationsTest {
     }
 
     @Test
-    void nothingElsewhereIsCited() {
+    void noExternalDocumentIsCited() {
         List<String> found = new ArrayList<>();
-        TEXTS.forEach((name, text) -> all(ELSEWHERE, text).forEach(one -> found.add(name + ": " + one.group())));
-        assertEquals(List.of(), found, "say the reason in place, or cite a rule of " + RULES);
+        TEXTS.forEach(
+                (name, text) -> all(EXTERNAL_CITATION, text).forEach(one -> found.add(name + ": " + one.group())));
+        assertEquals(List.of(), found, "state the reason in place, or cite a rule of " + RULES);
     }
 
     /** Returns the numbers of all sections and rules, such as 5 and 5.4. */

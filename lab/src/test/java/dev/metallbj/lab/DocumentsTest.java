@@ -71,7 +71,7 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("\\[[^\\]\\n]*\\]\\(([^)\\s]+)\\)");
 
     @Test
-    void everyFlagIsThere() throws Exception {
+    void everyFlagIsDocumented() throws Exception {
         String controller = help(Controller.class);
         String speaker = help(Speaker.class);
         Path file = ProjectFiles.get(FLAGS_PAGE);
@@ -88,17 +88,17 @@ class DocumentsTest {
     }
 
     @Test
-    void everyKubernetesEventIsThere() throws IOException {
-        assertEquals(found(EVENTS), named("<!-- events -->"));
+    void everyKubernetesEventIsDocumented() throws IOException {
+        assertEquals(findInSources(EVENTS), documentedNames("<!-- events -->"));
     }
 
     @Test
-    void everyLogEventIsThere() throws IOException {
-        assertEquals(found(LOG_EVENTS), named("<!-- log events -->"));
+    void everyLogEventIsDocumented() throws IOException {
+        assertEquals(findInSources(LOG_EVENTS), documentedNames("<!-- log events -->"));
     }
 
     @Test
-    void everyLinkLeadsSomewhere() throws IOException {
+    void everyLinkResolves() throws IOException {
         List<String> dead = new ArrayList<>();
         Map<Path, Set<String>> anchors = new TreeMap<>();
         for (Path page : pages()) {
@@ -128,7 +128,7 @@ class DocumentsTest {
     }
 
     @Test
-    void everyYamlBlockIsYaml() throws IOException {
+    void everyYamlBlockParses() throws IOException {
         ObjectMapper yaml = new ObjectMapper(new YAMLFactory());
         int objects = 0;
         for (Path page : pages()) {
@@ -182,10 +182,10 @@ class DocumentsTest {
     }
 
     /** Returns the names in the first column of the tables between the marker and the next end marker. */
-    private static Set<String> named(String mark) throws IOException {
+    private static Set<String> documentedNames(String marker) throws IOException {
         String page = Files.readString(ProjectFiles.get(EVENTS_PAGE));
-        int begin = page.indexOf(mark);
-        assertTrue(begin >= 0, mark);
+        int begin = page.indexOf(marker);
+        assertTrue(begin >= 0, marker);
         Set<String> names = new TreeSet<>();
         for (String row : page.substring(begin, page.indexOf(END, begin)).split("\n")) {
             if (row.startsWith("| `") && !row.startsWith("| `event` |")) {
@@ -195,7 +195,7 @@ class DocumentsTest {
         return names;
     }
 
-    private static Set<String> found(List<Pattern> patterns) throws IOException {
+    private static Set<String> findInSources(List<Pattern> patterns) throws IOException {
         Set<String> found = new TreeSet<>();
         for (String module : List.of("runtime", "controller", "speaker")) {
             try (Stream<Path> files = Files.walk(ProjectFiles.get(module + "/src/main/java"))) {
@@ -239,10 +239,10 @@ class DocumentsTest {
     }
 
     private static String replace(String page, String place, List<String> rows) {
-        String mark = "<!-- " + place + " -->\n";
-        int begin = page.indexOf(mark);
-        assertTrue(begin >= 0, mark);
-        int content = begin + mark.length();
+        String marker = "<!-- " + place + " -->\n";
+        int begin = page.indexOf(marker);
+        assertTrue(begin >= 0, marker);
+        int content = begin + marker.length();
         return page.substring(0, content) + "\n" + String.join("\n", rows) + "\n\n"
                 + page.substring(page.indexOf(END, content));
     }

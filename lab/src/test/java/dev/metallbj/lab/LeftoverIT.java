@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @NeedsLab
 class LeftoverIT {
     @Test
-    void theNextRunRemovesWhatAKilledOneLeft() throws IOException, InterruptedException {
+    void theNextRunCleansUpAfterAKilledLab() throws IOException, InterruptedException {
         Process owner = startOwner();
         try (BufferedReader output = owner.inputReader()) {
             String id = readRunId(output);
@@ -37,12 +37,12 @@ class LeftoverIT {
             try (Run other = Run.begin()) {
                 folder = other.folder().resolveSibling(id);
                 processes = processesIn(folder);
-                assertTrue(processes.stream().allMatch(ProcessId::isAlive), "another run must not touch a living one");
+                assertTrue(processes.stream().allMatch(ProcessId::isAlive), "another run must not touch a running lab");
                 assertTrue(namespaces().contains("lab-" + id + "-"));
             }
 
             owner.destroyForcibly().waitFor();
-            assertTrue(processes.stream().anyMatch(ProcessId::isAlive), "nothing but the lab itself was killed");
+            assertTrue(processes.stream().anyMatch(ProcessId::isAlive), "only the lab's JVM was killed");
             Run.begin().close();
             assertNothingIsLeft(id, folder, processes);
         } finally {
@@ -98,7 +98,7 @@ class LeftoverIT {
                 return line.substring("RUN ".length());
             }
         }
-        throw new AssertionError("the other JVM ended before its lab stood");
+        throw new AssertionError("the other JVM exited before its lab started");
     }
 
     /** Waits for the records of etcd, kube-apiserver and the sleeper. Each writes its own, which can lag under load. */
@@ -110,7 +110,7 @@ class LeftoverIT {
                     records.addAll(recordsIn(folder));
                     return records.size() == 3 && records.stream().noneMatch(String::isBlank);
                 }),
-                () -> "etcd, kube-apiserver and the sleeper should be on record: " + records);
+                () -> "etcd, kube-apiserver and the sleeper should be recorded: " + records);
         return records.stream().map(ProcessId::parseStat).toList();
     }
 

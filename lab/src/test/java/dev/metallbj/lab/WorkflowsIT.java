@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the GitHub Actions workflows with actionlint, as {@code make lint-workflows} does. */
 class WorkflowsIT {
     @Test
-    void actionlintHasNothingToSay() throws IOException {
+    void workflowsPassActionlint() throws IOException {
         List<String> command = new ArrayList<>(List.of(actionlint().toString(), "-shellcheck=", "-pyflakes="));
         try (Stream<Path> files = Files.list(ProjectFiles.get(".github/workflows"))) {
             files.map(Path::toString).sorted().forEach(command::add);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Writes the release page that lists the known security advisories for dependencies ({@code make advisories}). */
 public final class Advisories {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private Advisories() {}
 
@@ -30,23 +30,23 @@ public final class Advisories {
      */
     public static void main(String[] arguments) throws IOException {
         Path page = Path.of(arguments[0]);
-        List<Path> bills = Stream.of(arguments).skip(1).map(Path::of).toList();
+        List<Path> sboms = Stream.of(arguments).skip(1).map(Path::of).toList();
         String url = System.getenv().getOrDefault("OSV_URL", "");
-        String text = page(BillOfMaterials.read(bills), url, PATIENCE, LocalDate.now(ZoneOffset.UTC));
+        String text = page(SbomReader.read(sboms), url, REQUEST_TIMEOUT, LocalDate.now(ZoneOffset.UTC));
         Files.createDirectories(page.toAbsolutePath().getParent());
         Files.writeString(page, text);
         System.out.print(text);
     }
 
     /** Returns the page. If the lookup was not possible, the page gives the reason. */
-    static String page(Collection<Dependency> dependencies, String url, Duration patience, LocalDate today) {
+    static String page(Collection<Dependency> dependencies, String url, Duration timeout, LocalDate today) {
         String subject = "the " + dependencies.size() + " packages in the image";
         String text;
         if (url.isEmpty()) {
             text = "Not looked up: no server was named (`OSV_URL`) that knows advisories about " + subject + ".\n";
         } else {
             try {
-                List<String> rows = rows(new OsvServer(url, patience), dependencies);
+                List<String> rows = rows(new OsvClient(url, timeout), dependencies);
                 text = rows.isEmpty()
                         ? "On " + today + " there were none about " + subject + ".\n"
                         : "Known on " + today + " about " + subject + ":\n\n"
@@ -54,19 +54,19 @@ public final class Advisories {
                                 + String.join("", rows);
             } catch (IOException e) {
                 text = "Not known: on " + today + " the server that was asked about " + subject
-                        + " gave no usable answer (" + cell(String.valueOf(e.getMessage())) + ").\n";
+                        + " gave no usable answer (" + escapeCell(String.valueOf(e.getMessage())) + ").\n";
             }
         }
         return "# Advisories\n\n" + text;
     }
 
-    private static List<String> rows(OsvServer server, Collection<Dependency> dependencies) throws IOException {
+    private static List<String> rows(OsvClient server, Collection<Dependency> dependencies) throws IOException {
         List<String> rows = new ArrayList<>();
         for (Map.Entry<Dependency, List<String>> found :
-                server.ids(dependencies).entrySet()) {
+                server.findAdvisoryIds(dependencies).entrySet()) {
             for (String id : found.getValue()) {
-                JsonNode advisory = server.advisory(id);
-                List<JsonNode> affected = affected(advisory, found.getKey());
+                JsonNode advisory = server.fetchAdvisory(id);
+                List<JsonNode> affected = findAffected(advisory, found.getKey());
                 if (affected.isEmpty() || !affected.stream().allMatch(Advisories::isUnimportant)) {
                     rows.add(row(id, advisory, found.getKey(), affected));
                 }
@@ -75,7 +75,7 @@ public final class Advisories {
         return rows;
     }
 
-    private static List<JsonNode> affected(JsonNode advisory, Dependency dependency) {
+    private static List<JsonNode> findAffected(JsonNode advisory, Dependency dependency) {
         List<JsonNode> affected = new ArrayList<>();
         for (JsonNode one : advisory.path("affected")) {
             JsonNode about = one.path("package");
@@ -109,12 +109,12 @@ public final class Advisories {
                         dependency.version(),
                         summary,
                         fixed.isEmpty() ? "none yet" : String.join(", ", fixed))
-                .map(Advisories::cell)
+                .map(Advisories::escapeCell)
                 .collect(joining(" | ", "| ", " |\n"));
     }
 
     /** Escapes untrusted text for a one-line Markdown table cell. */
-    private static String cell(String text) {
+    private static String escapeCell(String text) {
         return text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip().replaceAll("([\\\\`*_\\[\\]<>|~&])", "\\\\$1");
     }
 }

@@ -43,11 +43,11 @@ public final class ApiServer implements AutoCloseable {
     public static final String CLUSTER_IPS_V6 = "2001:db8:18::/112";
 
     /** The heap stays small here, so garbage collection at the default rate would take nearly half of startup CPU. */
-    private static final Map<String, String> SELDOM_COLLECTED = Map.of("GOGC", "400");
+    private static final Map<String, String> GC_ENVIRONMENT = Map.of("GOGC", "400");
 
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     /** An idle server exits within 1.2 s, but one with open watches takes more than 5 s. */
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int LOG_LINES_IN_ERRORS = 15;
 
@@ -56,7 +56,7 @@ public final class ApiServer implements AutoCloseable {
     private final Path folder;
     private final String clusterIps;
     private final boolean kubelets;
-    private final Map<String, User> users;
+    private final Map<String, TokenUser> users;
     private final boolean audited;
     private final Binaries binaries;
     private final Optional<Run> ownRun;
@@ -77,7 +77,7 @@ public final class ApiServer implements AutoCloseable {
         this.binaries = Binaries.find();
         writeTokens();
         AuditLog.writePolicy(folder);
-        Keys.create(folder);
+        ServiceAccountKeys.create(folder);
     }
 
     public static Builder builder() {
@@ -86,19 +86,20 @@ public final class ApiServer implements AutoCloseable {
 
     /** Configures and starts an API server. */
     public static final class Builder {
-        private final Map<String, User> users = new LinkedHashMap<>();
+        private final Map<String, TokenUser> users = new LinkedHashMap<>();
         private String clusterIps = CLUSTER_IPS;
         private boolean kubelets;
 
         private boolean audited;
 
         private Builder() {
-            user(ADMIN, User.ADMIN_GROUP);
+            user(ADMIN, TokenUser.ADMIN_GROUP);
         }
 
         /** Adds a user with its own token, and with the permissions that RBAC grants to its name and groups. */
         public Builder user(String name, String... groups) {
-            users.put(name, new User(name, List.of(groups), UUID.randomUUID().toString()));
+            users.put(
+                    name, new TokenUser(name, List.of(groups), UUID.randomUUID().toString()));
             return this;
         }
 
@@ -146,7 +147,7 @@ public final class ApiServer implements AutoCloseable {
                 server.start();
                 return server;
             } catch (IOException e) {
-                throw new UncheckedIOException("the API server's folder could not be made", e);
+                throw new UncheckedIOException("cannot create the API server's directory", e);
             }
         }
     }
@@ -162,15 +163,15 @@ public final class ApiServer implements AutoCloseable {
         Child store = processes.start(command("etcd", etcdArguments()));
         etcd = Optional.of(store);
         Child server =
-                processes.start(command("kube-apiserver", apiServerArguments()).withEnvironment(SELDOM_COLLECTED));
+                processes.start(command("kube-apiserver", apiServerArguments()).withEnvironment(GC_ENVIRONMENT));
         apiServer = Optional.of(server);
         awaitReady(store, server);
     }
 
     /** Stops both processes, killing them after 2 s, and keeps the data. Clients lose their connections. */
     public void stop() {
-        apiServer.ifPresent(child -> child.stop(STOP_LIMIT));
-        etcd.ifPresent(child -> child.stop(STOP_LIMIT));
+        apiServer.ifPresent(child -> child.stop(STOP_TIMEOUT));
+        etcd.ifPresent(child -> child.stop(STOP_TIMEOUT));
     }
 
     /** Kills both processes, as a power failure would, and keeps the data. */
@@ -186,7 +187,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Restores etcd's data from a copy. Call it while the server is stopped. */
     public void restoreStore(StoreCopy copy) {
-        copy.putBack(storeFolder());
+        copy.restore(storeFolder());
     }
 
     /** Makes the next start create a new CA and serving certificate. Call it while the server is stopped. */
@@ -202,7 +203,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Returns whether the server currently reports that it is ready. */
     public boolean isReady() {
-        return certificate().isPresent() && Readiness.ask(client());
+        return certificate().isPresent() && ReadinessProbe.isReady(client());
     }
 
     /** Returns the shared administrator client, which survives server restarts and is closed with the server. */
@@ -235,7 +236,8 @@ public final class ApiServer implements AutoCloseable {
     /** Returns a Pod-like environment for a process on the segment, with token and CA files instead of a kubeconfig. */
     public Map<String, String> podEnvironment(String user) {
         URI server = URI.create(endpoint.segmentUrl());
-        Path token = written("token-" + user.replace(':', '-'), user(user).token());
+        Path token =
+                writeAtomically("token-" + user.replace(':', '-'), user(user).token());
         return Map.of(
                 // Like the kubelet, write an IPv6 address without brackets.
                 "KUBERNETES_SERVICE_HOST", server.getHost().replaceAll("[\\[\\]]", ""),
@@ -316,7 +318,7 @@ public final class ApiServer implements AutoCloseable {
                 endpoint.relay().get().close();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the relay to the API server", e);
+            throw new UncheckedIOException("cannot close the relay to the API server", e);
         }
     }
 
@@ -387,11 +389,12 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void awaitReady(Child store, Child server) {
-        boolean inTime = Await.until(READY_LIMIT, () -> !store.isAlive() || !server.isAlive() || isReady());
+        boolean inTime = Await.until(READY_TIMEOUT, () -> !store.isAlive() || !server.isAlive() || isReady());
         // Check etcd first, because kube-apiserver also exits without it.
         for (Child child : List.of(store, server)) {
             if (!child.isAlive() || !inTime) {
-                String state = child.isAlive() ? "is not ready after " + READY_LIMIT.toSeconds() + " s" : "has ended";
+                String state =
+                        child.isAlive() ? "is not ready after " + READY_TIMEOUT.toSeconds() + " s" : "has exited";
                 throw new IllegalStateException(child + " " + state + "; the end of " + child.log() + ":\n"
                         + child.logTail(LOG_LINES_IN_ERRORS));
             }
@@ -405,10 +408,10 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private Path kubeconfig(String name, String server, String user) {
-        return written(name, kubeconfigText(server, user));
+        return writeAtomically(name, kubeconfigText(server, user));
     }
 
-    private Path written(String name, String text) {
+    private Path writeAtomically(String name, String text) {
         try {
             // Replace the file atomically, because a running process may be reading it.
             Path written = Files.writeString(Files.createTempFile(folder, name, ""), text);
@@ -419,12 +422,12 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private String kubeconfigText(String server, String name) {
-        byte[] authority = certificate()
-                .orElseThrow(() -> new IllegalStateException("the API server has not made its certificate yet"));
-        return Kubeconfig.text(server, Base64.getEncoder().encodeToString(authority), user(name));
+        byte[] ca = certificate()
+                .orElseThrow(() -> new IllegalStateException("the API server has not created its certificate yet"));
+        return Kubeconfig.text(server, Base64.getEncoder().encodeToString(ca), user(name));
     }
 
-    private User user(String name) {
+    private TokenUser user(String name) {
         return Optional.ofNullable(users.get(name))
                 .orElseThrow(() -> new IllegalArgumentException("no user " + name + ", only " + users.keySet()));
     }
@@ -434,8 +437,8 @@ public final class ApiServer implements AutoCloseable {
         try {
             // The file may be only partly written.
             byte[] pem = Files.readAllBytes(certificateFile());
-            boolean whole = new String(pem, StandardCharsets.US_ASCII).trim().endsWith("-----END CERTIFICATE-----");
-            return whole ? Optional.of(pem) : Optional.empty();
+            boolean complete = new String(pem, StandardCharsets.US_ASCII).trim().endsWith("-----END CERTIFICATE-----");
+            return complete ? Optional.of(pem) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -10,7 +10,7 @@ final class Kubeconfig {
      * @param server the API server's URL
      * @param certificateAuthority the CA certificate as Base64-encoded PEM
      */
-    static String text(String server, String certificateAuthority, User user) {
+    static String text(String server, String certificateAuthority, TokenUser user) {
         return """
                 apiVersion: v1
                 kind: Config

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Manifests {
     private static final Pattern DOCUMENT_END = Pattern.compile("(?m)^---.*$");
-    private static final Duration CRD_LIMIT = Duration.ofSeconds(30);
+    private static final Duration CRD_TIMEOUT = Duration.ofSeconds(30);
     private static final PatchContext APPLY = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager("lab")
@@ -107,7 +107,7 @@ public final class Manifests {
                                     && crd.getStatus().getConditions().stream()
                                             .anyMatch(c -> c.getType().equals("Established")
                                                     && c.getStatus().equals("True")),
-                            CRD_LIMIT.toMillis(),
+                            CRD_TIMEOUT.toMillis(),
                             TimeUnit.MILLISECONDS);
         }
     }

@@ -72,8 +72,8 @@ public final class SharedApiServer implements AutoCloseable {
 
     private static Instance start(Run run, Optional<Namespace> namespace, Endpoint endpoint) {
         ApiServer server = ApiServer.builder()
-                .user("controller", User.ADMIN_GROUP)
-                .user("speaker", User.ADMIN_GROUP)
+                .user("controller", TokenUser.ADMIN_GROUP)
+                .user("speaker", TokenUser.ADMIN_GROUP)
                 .start(new Processes(run), endpoint, Optional.empty());
         server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
         try {

@@ -26,14 +26,15 @@ public final class StoreCopy {
         }
     }
 
-    void putBack(Path store) {
+    void restore(Path store) {
         try {
-            for (Path file : inside(store).sorted(Comparator.reverseOrder()).toList()) {
+            for (Path file :
+                    listContents(store).sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
             copyInto(store, copy);
         } catch (IOException e) {
-            throw new UncheckedIOException(store + " could not be put back", e);
+            throw new UncheckedIOException(store + " could not be restored", e);
         }
     }
 
@@ -41,12 +42,12 @@ public final class StoreCopy {
      * @param target an existing, empty directory
      */
     private static void copyInto(Path target, Path source) throws IOException {
-        for (Path file : inside(source).sorted().toList()) {
+        for (Path file : listContents(source).sorted().toList()) {
             Files.copy(file, target.resolve(source.relativize(file)));
         }
     }
 
-    private static Stream<Path> inside(Path folder) throws IOException {
+    private static Stream<Path> listContents(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return List.copyOf(files.filter(file -> !file.equals(folder)).toList()).stream();
         }

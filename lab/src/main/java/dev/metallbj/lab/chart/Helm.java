@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * exits.
  */
 public final class Helm {
-    private static final long LIMIT_SECONDS = 180;
+    private static final long TIMEOUT_SECONDS = 180;
 
     private final Path program;
     private final Path home;
@@ -94,9 +94,9 @@ public final class Helm {
             builder.environment().putAll(environment());
             Process process = builder.start();
             process.getOutputStream().close();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IllegalStateException(argv + " did not end within " + LIMIT_SECONDS + " s");
+                throw new IllegalStateException(argv + " did not end within " + TIMEOUT_SECONDS + " s");
             }
             return new Answer(process.exitValue(), Files.readString(output), Files.readString(errors));
         } catch (IOException e) {

@@ -5,13 +5,13 @@ import java.util.Optional;
 
 /** Generates the chart's README, with a table of every key, its default and its description. */
 final class ValuesTable {
-    private final Schema schema;
+    private final ValuesSchema schema;
     private final Map<String, Object> defaults;
 
     /**
      * @param defaults the content of {@code values.yaml}
      */
-    ValuesTable(Schema schema, Map<String, Object> defaults) {
+    ValuesTable(ValuesSchema schema, Map<String, Object> defaults) {
         this.schema = schema;
         this.defaults = defaults;
     }
@@ -47,7 +47,7 @@ final class ValuesTable {
                 |---|---|---|---|
                 """);
         schema.keys().forEach((path, key) -> {
-            if (key.effect() == Schema.Effect.USED) {
+            if (key.effect() == ValuesSchema.Effect.USED) {
                 String shown = lookUp(path)
                         .map(value -> "`" + ChartFiles.json(value) + "`")
                         .orElse("");
@@ -64,7 +64,7 @@ final class ValuesTable {
                 |---|---|
                 """);
         schema.keys().forEach((path, key) -> {
-            if (key.effect() == Schema.Effect.NONE || key.effect() == Schema.Effect.GONE) {
+            if (key.effect() == ValuesSchema.Effect.NONE || key.effect() == ValuesSchema.Effect.GONE) {
                 text.append("| `")
                         .append(path)
                         .append("` | ")
@@ -75,7 +75,7 @@ final class ValuesTable {
         return text.toString();
     }
 
-    private static String row(String path, Schema.Key key, String shown) {
+    private static String row(String path, ValuesSchema.Key key, String shown) {
         return "| `" + path + "` | " + key.type() + " | " + shown.replace("|", "\\|") + " | "
                 + key.description().replace("|", "\\|") + " |\n";
     }

@@ -30,19 +30,19 @@ public final class Cluster implements AutoCloseable {
     /** The image of a sample application that responds with its node's name over HTTP on port 8080. */
     public static final String ECHO_IMAGE = "localhost/metallb-java-lab/echo:1";
 
-    private static final Duration READY_LIMIT = Duration.ofSeconds(90);
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Run run;
     private final Segment segment;
     private final ControlPlane controlPlane;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final Client client;
-    private final Path programs;
+    private final Path binaries;
 
     private Cluster(int count, boolean hasV4, List<Path> images, Consumer<String> progress, Run run) {
         this.run = run;
-        this.programs = Binaries.cluster();
+        this.binaries = Binaries.cluster();
         Processes processes = new Processes(run);
         progress.accept("building the segment");
         this.segment = hasV4 ? Segment.create(run) : Segment.createWithoutV4(run);
@@ -53,18 +53,18 @@ public final class Cluster implements AutoCloseable {
         }
         PodNetwork pods = PodNetwork.on(segment);
         pods.connect(segment, hosts);
-        progress.accept("switching on " + count + " nodes: containerd, images");
+        progress.accept("powering on " + count + " nodes: containerd, images");
         for (Host host : hosts) {
-            nodes.add(ClusterNode.start(host, nodes.size(), pods, processes, programs, images));
+            nodes.add(ClusterNode.start(host, nodes.size(), pods, processes, binaries, images));
         }
         progress.accept("starting etcd, kube-apiserver, kube-controller-manager and kube-scheduler");
         this.controlPlane = ControlPlane.start(
-                segment, processes, programs, hosts.stream().map(Host::name).toList());
+                segment, processes, binaries, hosts.stream().map(Host::name).toList());
         progress.accept("waiting until the nodes are ready");
         nodes.forEach(node -> node.join(controlPlane.apiServer()));
         nodes.forEach(this::awaitReady);
         progress.accept("waiting until the nodes have the images");
-        nodes.forEach(node -> node.awaitImages(READY_LIMIT));
+        nodes.forEach(node -> node.awaitImages(READY_TIMEOUT));
     }
 
     /**
@@ -102,19 +102,19 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits up to 90 s until a node is ready. */
     public void awaitReady(ClusterNode node) {
-        boolean ready = Await.every(PACE, READY_LIMIT, () -> {
+        boolean ready = Await.every(POLL_INTERVAL, READY_TIMEOUT, () -> {
             controlPlane.check();
             return isReady(node) || !node.isOn();
         });
         if (!ready || !node.isOn()) {
             throw new IllegalStateException(
-                    node + " is not ready after " + READY_LIMIT.toSeconds() + " s\n" + node.logTails());
+                    node + " is not ready after " + READY_TIMEOUT.toSeconds() + " s\n" + node.logTails());
         }
     }
 
     /** Returns whether a node is powered on, has renewed its Lease since then, and has the Ready condition. */
     public boolean isReady(ClusterNode node) {
-        return node.isOn() && renewedItsLease(node) && says(node, "Ready");
+        return node.isOn() && renewedItsLease(node) && hasCondition(node, "Ready");
     }
 
     /** A node's conditions and Lease stay in the API for a few seconds after it is powered off. */
@@ -126,10 +126,10 @@ public final class Cluster implements AutoCloseable {
                 .get();
         return lease != null
                 && lease.getSpec().getRenewTime() != null
-                && lease.getSpec().getRenewTime().toInstant().isAfter(node.switchedOn());
+                && lease.getSpec().getRenewTime().toInstant().isAfter(node.poweredOnAt());
     }
 
-    private boolean says(ClusterNode node, String condition) {
+    private boolean hasCondition(ClusterNode node, String condition) {
         Node object = kubernetes().nodes().withName(node.name()).get();
         return object != null
                 && object.getStatus() != null
@@ -141,7 +141,7 @@ public final class Cluster implements AutoCloseable {
     /** Powers a node on again and waits until it is ready. */
     public void powerOn(ClusterNode node) {
         node.powerOn();
-        node.awaitImages(READY_LIMIT);
+        node.awaitImages(READY_TIMEOUT);
         awaitReady(node);
     }
 
@@ -161,7 +161,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Returns {@code kubectl} with the administrator's kubeconfig. */
     public Kubectl kubectl() {
-        return new Kubectl(programs.resolve("kubectl"), apiServer().kubeconfig());
+        return new Kubectl(binaries.resolve("kubectl"), apiServer().kubeconfig());
     }
 
     /** Returns the layer 2 network. */

@@ -33,7 +33,7 @@ public final class ClusterNode {
     private final Path folder;
     private final Map<String, String> environment;
     private Child machine;
-    private Instant switchedOn = Instant.EPOCH;
+    private Instant poweredOnAt = Instant.EPOCH;
 
     private ClusterNode(Host host, Processes processes, Path folder, Map<String, String> environment) {
         this.host = host;
@@ -66,7 +66,7 @@ public final class ClusterNode {
             environment.put("POD_RANGE", pods.range(index));
             environment.put("POD_GATEWAY", pods.gateway(index));
             environment.put("POD_RANGES", pods.ranges());
-            environment.put("POD_DESTINATIONS", pods.everything());
+            environment.put("POD_DESTINATIONS", pods.defaultRoute());
             environment.put("KUBERNETES_PROGRAMS", programs.toString());
             return new ClusterNode(host, processes, folder, environment);
         } catch (IOException e) {
@@ -78,9 +78,9 @@ public final class ClusterNode {
         try {
             Files.deleteIfExists(imagesImported());
         } catch (IOException e) {
-            throw new UncheckedIOException("the last start's mark of " + host + " could not be removed", e);
+            throw new UncheckedIOException("the image import marker of " + host + " could not be removed", e);
         }
-        switchedOn = Instant.now();
+        poweredOnAt = Instant.now();
         String script = ProjectFiles.get("lab/cluster/node.sh").toString();
         return processes.start(Command.of(host.name(), List.of(script)).withEnvironment(environment));
     }
@@ -92,17 +92,17 @@ public final class ClusterNode {
 
     /** Provides the kubeconfigs that kubelet and kube-proxy are waiting for. */
     void join(ApiServer apiServer) {
-        give("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
-        give("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
+        copyToNode("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
+        copyToNode("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
     }
 
-    private void give(String name, Path file) {
+    private void copyToNode(String name, Path file) {
         try {
             // Move the file atomically, because the node is polling for it.
             Path copy = Files.copy(file, folder.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
             Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " could not be given to " + host, e);
+            throw new UncheckedIOException(name + " could not be copied to " + host, e);
         }
     }
 
@@ -131,8 +131,8 @@ public final class ClusterNode {
     }
 
     /** Returns when the node was last powered on. */
-    Instant switchedOn() {
-        return switchedOn;
+    Instant poweredOnAt() {
+        return poweredOnAt;
     }
 
     /** Returns the host PID of the node's top process, for {@code nsenter}. Valid only while the node is on. */
@@ -157,7 +157,7 @@ public final class ClusterNode {
                 .flatMap(process -> ProcessId.of(process.pid()).stream())
                 .toList();
         if (programs.isEmpty()) {
-            throw new IllegalStateException("no program on " + this + " has \"" + word + "\" in its command line");
+            throw new IllegalStateException("no process on " + this + " has \"" + word + "\" in its command line");
         }
         programs.forEach(program -> program.signal(signal));
     }

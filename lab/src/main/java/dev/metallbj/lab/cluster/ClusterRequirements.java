@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Checks the prerequisites of a {@link Cluster}, including those of {@link Requirements}. Thread-safe. */
 public final class ClusterRequirements {
     /** Maps each required command to its Debian package. */
-    private static final Map<String, String> PROGRAMS = new TreeMap<>(Map.of(
+    private static final Map<String, String> REQUIRED_COMMANDS = new TreeMap<>(Map.of(
             "containerd", "containerd",
             "ctr", "containerd",
             "runc", "runc",
@@ -25,27 +25,28 @@ public final class ClusterRequirements {
     /** Returns the first missing prerequisite with a suggested fix, or empty if a cluster can run. */
     public static Optional<String> check() {
         return Requirements.check()
-                .or(ClusterRequirements::programs)
-                .or(ClusterRequirements::networkPlugins)
+                .or(ClusterRequirements::checkCommands)
+                .or(ClusterRequirements::checkNetworkPlugins)
                 .or(NodeCgroups::unavailable)
-                .or(ClusterRequirements::overlayfs)
-                .or(ClusterRequirements::temporaryDirectory);
+                .or(ClusterRequirements::checkOverlayfs)
+                .or(ClusterRequirements::checkTemporaryDirectory);
     }
 
-    private static Optional<String> programs() {
-        return PROGRAMS.entrySet().stream()
+    private static Optional<String> checkCommands() {
+        return REQUIRED_COMMANDS.entrySet().stream()
                 .filter(entry -> Commands.find(entry.getKey()).isEmpty())
                 .findFirst()
-                .map(entry -> "program " + entry.getKey() + " is missing; Debian: apt-get install " + entry.getValue());
+                .map(entry ->
+                        "the command " + entry.getKey() + " is missing; Debian: apt-get install " + entry.getValue());
     }
 
-    private static Optional<String> networkPlugins() {
+    private static Optional<String> checkNetworkPlugins() {
         return Files.isExecutable(Path.of("/usr/lib/cni/bridge"))
                 ? Optional.empty()
                 : Optional.of("/usr/lib/cni/bridge is missing; Debian: apt-get install containernetworking-plugins");
     }
 
-    private static Optional<String> overlayfs() {
+    private static Optional<String> checkOverlayfs() {
         try {
             boolean there = Files.readString(Path.of("/proc/filesystems")).contains("overlay");
             return there ? Optional.empty() : Optional.of("the kernel has no overlayfs (modprobe overlay)");
@@ -55,7 +56,7 @@ public final class ClusterRequirements {
     }
 
     /** The nodes keep their containers' writable layers there, and overlayfs rejects a layer on another overlayfs. */
-    private static Optional<String> temporaryDirectory() {
+    private static Optional<String> checkTemporaryDirectory() {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         try {
             return Files.getFileStore(directory).type().equals("overlay")

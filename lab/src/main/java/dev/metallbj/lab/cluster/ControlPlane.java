@@ -29,10 +29,10 @@ final class ControlPlane {
     /**
      * Starts the control plane and waits until the API is ready.
      *
-     * @param programs the directory of the Kubernetes binaries
+     * @param binaries the directory of the Kubernetes binaries
      * @param nodes the names of the nodes that may join
      */
-    static ControlPlane start(Segment segment, Processes processes, Path programs, List<String> nodes) {
+    static ControlPlane start(Segment segment, Processes processes, Path binaries, List<String> nodes) {
         ApiServer.Builder builder = ApiServer.builder()
                 .forKubelets()
                 .clusterIps(PodNetwork.on(segment).clusterIps())
@@ -44,7 +44,7 @@ final class ControlPlane {
         Child controllerManager = processes.start(Command.of(
                         "kube-controller-manager",
                         List.of(
-                                programs.resolve("kube-controller-manager").toString(),
+                                binaries.resolve("kube-controller-manager").toString(),
                                 "--kubeconfig=" + apiServer.kubeconfig(CONTROLLER_MANAGER),
                                 "--use-service-account-credentials=true",
                                 "--service-account-private-key-file=" + apiServer.serviceAccountKey(),
@@ -57,7 +57,7 @@ final class ControlPlane {
         Child scheduler = processes.start(Command.of(
                         "kube-scheduler",
                         List.of(
-                                programs.resolve("kube-scheduler").toString(),
+                                binaries.resolve("kube-scheduler").toString(),
                                 "--kubeconfig=" + apiServer.kubeconfig(SCHEDULER),
                                 "--leader-elect=false"))
                 .in(segment.namespace()));
@@ -75,7 +75,7 @@ final class ControlPlane {
         for (Child child : List.of(controllerManager, scheduler)) {
             if (!child.isAlive()) {
                 throw new IllegalStateException(
-                        child + " has ended; the end of " + child.log() + ":\n" + child.logTail(10));
+                        child + " has exited; the end of " + child.log() + ":\n" + child.logTail(10));
             }
         }
     }

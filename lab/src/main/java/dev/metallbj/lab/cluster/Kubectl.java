@@ -12,7 +12,7 @@ import java.util.Map;
  * @param kubeconfig the administrator's kubeconfig
  */
 public record Kubectl(Path program, Path kubeconfig) {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * Runs a command, such as {@code run("drain", "node-a")}, and returns its output.
@@ -20,6 +20,6 @@ public record Kubectl(Path program, Path kubeconfig) {
      * @throws IllegalStateException if it fails or takes more than two minutes; the message includes its output
      */
     public String run(String... arguments) {
-        return CommandLine.run(program, List.of(arguments), "", Map.of("KUBECONFIG", kubeconfig.toString()), LIMIT);
+        return CommandLine.run(program, List.of(arguments), "", Map.of("KUBECONFIG", kubeconfig.toString()), TIMEOUT);
     }
 }

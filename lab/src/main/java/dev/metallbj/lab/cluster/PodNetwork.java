@@ -24,15 +24,15 @@ enum PodNetwork {
     private final String ranges;
     private final String range;
     private final String gateway;
-    private final String everything;
+    private final String defaultRoute;
     private final String clusterIps;
     private final String forwarding;
 
-    PodNetwork(String ranges, String range, String gateway, String everything, String clusterIps, String forwarding) {
+    PodNetwork(String ranges, String range, String gateway, String defaultRoute, String clusterIps, String forwarding) {
         this.ranges = ranges;
         this.range = range;
         this.gateway = gateway;
-        this.everything = everything;
+        this.defaultRoute = defaultRoute;
         this.clusterIps = clusterIps;
         this.forwarding = forwarding;
     }
@@ -58,8 +58,8 @@ enum PodNetwork {
     }
 
     /** Returns the destination of the default route. */
-    String everything() {
-        return everything;
+    String defaultRoute() {
+        return defaultRoute;
     }
 
     /** Returns the cluster IP range, in the same family as the Pods. */
@@ -78,8 +78,8 @@ enum PodNetwork {
             Namespace node = nodes.get(i).namespace();
             List<String> routes = routes(nodes, i);
             // Cluster IPs need a route before kube-proxy's rules are evaluated.
-            routes.add(
-                    "route add " + everything + " via " + segment.controlPlane().ip());
+            routes.add("route add " + defaultRoute + " via "
+                    + segment.controlPlane().ip());
             node.ipBatch(routes);
             node.sysctl(forwarding, "1");
             node.sysctl("bridge/bridge-nf-call-iptables", "1");

@@ -25,8 +25,8 @@ public final class Registry {
     /** The registry's address for hosts on the segment. */
     public static final String ADDRESS = AddressPlan.CONTROL_PLANE.v4() + ":" + PORT;
 
-    private static final String PROGRAM = "docker-registry";
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String COMMAND = "docker-registry";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The kinds of data that the registry stores for a repository. */
     public enum Part {
@@ -54,9 +54,9 @@ public final class Registry {
 
     /** Returns the reason why the registry cannot run, or empty if it can. */
     public static Optional<String> missing() {
-        return Commands.find(PROGRAM).isPresent()
+        return Commands.find(COMMAND).isPresent()
                 ? Optional.empty()
-                : Optional.of("no " + PROGRAM + " (Debian has a package of that name)");
+                : Optional.of("no " + COMMAND + " (Debian has a package of that name)");
     }
 
     /**
@@ -75,9 +75,10 @@ public final class Registry {
                     folder.resolve("config.yml"),
                     "version: 0.1\nstorage: {filesystem: {rootdirectory: " + data + "}}\nhttp: {addr: \"" + ADDRESS
                             + "\"}\n" + access);
-            Child child = processes.start(Command.of(PROGRAM, List.of(PROGRAM, "serve", configuration.toString()))
+            Child child = processes.start(Command.of(COMMAND, List.of(COMMAND, "serve", configuration.toString()))
                     .in(segment.namespace()));
-            if (!Await.until(LIMIT, () -> !child.isAlive() || child.logTail(20).contains("listening on"))
+            if (!Await.until(
+                            TIMEOUT, () -> !child.isAlive() || child.logTail(20).contains("listening on"))
                     || !child.isAlive()) {
                 throw new IllegalStateException("no registry; the end of its log:\n" + child.logTail(10));
             }

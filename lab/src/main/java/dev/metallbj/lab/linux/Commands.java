@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 public final class Commands {
     private static final long TIMEOUT_SECONDS = 30;
     // Debian installs ip and nft here, but not every user has these directories on the PATH.
-    private static final String SYSTEM_FOLDERS = "/usr/sbin:/sbin:/usr/bin:/bin";
+    private static final String SYSTEM_DIRECTORIES = "/usr/sbin:/sbin:/usr/bin:/bin";
 
     private Commands() {}
 
     /** Finds an executable on the PATH or in the system directories. */
     public static Optional<Path> find(String program) {
-        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + SYSTEM_FOLDERS;
-        for (String folder : path.split(File.pathSeparator)) {
-            Path file = Path.of(folder, program);
+        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + SYSTEM_DIRECTORIES;
+        for (String directory : path.split(File.pathSeparator)) {
+            Path file = Path.of(directory, program);
             if (Files.isExecutable(file) && !Files.isDirectory(file)) {
                 return Optional.of(file);
             }

@@ -25,9 +25,9 @@ public final class PacketSocket implements AutoCloseable {
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVTIMEO = 20;
     private static final int SO_RCVBUFFORCE = 33;
-    private static final int RECEIVE_BYTES = 8 << 20;
+    private static final int RECEIVE_BUFFER_BYTES = 8 << 20;
     private static final int ADDRESS_BYTES = 20; // struct sockaddr_ll
-    private static final int LONGEST_FRAME = 1_514;
+    private static final int MAX_FRAME_BYTES = 1_514;
 
     private static final MethodHandle SOCKET =
             Libc.function("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
@@ -44,11 +44,11 @@ public final class PacketSocket implements AutoCloseable {
 
     private final Arena arena = Arena.ofShared();
     private final MemorySegment state = arena.allocate(Libc.STATE);
-    private final MemorySegment out = arena.allocate(LONGEST_FRAME);
-    private final MemorySegment in = arena.allocate(LONGEST_FRAME);
+    private final MemorySegment out = arena.allocate(MAX_FRAME_BYTES);
+    private final MemorySegment in = arena.allocate(MAX_FRAME_BYTES);
     private final int descriptor;
 
-    private PacketSocket(String interfaceName, int etherType, Duration patience) throws IOException {
+    private PacketSocket(String interfaceName, int etherType, Duration timeout) throws IOException {
         try {
             short protocol = Short.reverseBytes((short) etherType);
             descriptor = Libc.check(
@@ -63,11 +63,11 @@ public final class PacketSocket implements AutoCloseable {
                     (int) BIND.invokeExact(state, descriptor, address, ADDRESS_BYTES),
                     state);
             MemorySegment timeval = arena.allocate(JAVA_LONG, 2);
-            timeval.setAtIndex(JAVA_LONG, 0, patience.toSeconds());
-            timeval.setAtIndex(JAVA_LONG, 1, patience.toNanosPart() / 1_000);
+            timeval.setAtIndex(JAVA_LONG, 0, timeout.toSeconds());
+            timeval.setAtIndex(JAVA_LONG, 1, timeout.toNanosPart() / 1_000);
             option(SO_RCVTIMEO, timeval);
             MemorySegment bytes = arena.allocate(JAVA_INT);
-            bytes.set(JAVA_INT, 0, RECEIVE_BYTES);
+            bytes.set(JAVA_INT, 0, RECEIVE_BUFFER_BYTES);
             option(SO_RCVBUFFORCE, bytes);
         } catch (IOException | RuntimeException | Error e) {
             throw e;
@@ -85,11 +85,11 @@ public final class PacketSocket implements AutoCloseable {
      * Opens a socket.
      *
      * @param etherType the type of the frames to receive, such as 0x0806; this host's own frames are not received
-     * @param patience how long {@link #receive} waits
+     * @param timeout how long {@link #receive} waits
      * @throws IOException if the interface does not exist or CAP_NET_RAW is missing
      */
-    public static PacketSocket open(String interfaceName, int etherType, Duration patience) throws IOException {
-        return new PacketSocket(interfaceName, etherType, patience);
+    public static PacketSocket open(String interfaceName, int etherType, Duration timeout) throws IOException {
+        return new PacketSocket(interfaceName, etherType, timeout);
     }
 
     /** Sends a frame of at most 1,514 bytes. */
@@ -112,7 +112,7 @@ public final class PacketSocket implements AutoCloseable {
      */
     public int receive(byte[] frame) {
         try {
-            int length = (int) (long) RECV.invokeExact(state, descriptor, in, (long) LONGEST_FRAME, 0);
+            int length = (int) (long) RECV.invokeExact(state, descriptor, in, (long) MAX_FRAME_BYTES, 0);
             if (length <= 0) {
                 return 0;
             }

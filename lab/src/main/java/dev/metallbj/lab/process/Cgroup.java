@@ -47,9 +47,9 @@ public final class Cgroup {
         Cgroup cgroup = new Cgroup("metallb-lab-" + run.id() + "-" + name);
         try {
             for (String controller : CONTROLLERS) {
-                run.records().cgroup(cgroup.folder(controller));
+                run.records().cgroup(cgroup.directory(controller));
                 // Two controllers may share a hierarchy, and therefore a directory.
-                Files.createDirectories(cgroup.folder(controller));
+                Files.createDirectories(cgroup.directory(controller));
             }
             if (!cgroup.v2) {
                 cgroup.write("cpu", "cpu.cfs_period_us", PERIOD_MICROS);
@@ -78,7 +78,7 @@ public final class Cgroup {
     private void writeQuota(int milliCpu) throws IOException {
         long quotaMicros = milliCpu * PERIOD_MICROS / 1000;
         if (v2) {
-            Files.writeString(folder("cpu").resolve("cpu.max"), quotaMicros + " " + PERIOD_MICROS);
+            Files.writeString(directory("cpu").resolve("cpu.max"), quotaMicros + " " + PERIOD_MICROS);
         } else {
             write("cpu", "cpu.cfs_quota_us", quotaMicros);
         }
@@ -87,20 +87,20 @@ public final class Cgroup {
     private void writeMemoryLimit(long bytes) throws IOException {
         Files.writeString(memoryLimitFile(), Long.toString(bytes));
         // By default the kubelet denies swap to containers. The file exists only with cgroup v2 and swap accounting.
-        if (Files.exists(folder("memory").resolve("memory.swap.max"))) {
+        if (Files.exists(directory("memory").resolve("memory.swap.max"))) {
             write("memory", "memory.swap.max", 0);
         }
     }
 
     /** Returns the file that holds the memory limit in bytes. */
     public Path memoryLimitFile() {
-        return folder("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
+        return directory("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
     }
 
     /** Returns the files to which a process writes its PID to join the cgroup. */
     List<Path> processFiles() {
         return CONTROLLERS.stream()
-                .map(controller -> folder(controller).resolve("cgroup.procs"))
+                .map(controller -> directory(controller).resolve("cgroup.procs"))
                 .distinct()
                 .toList();
     }
@@ -139,12 +139,12 @@ public final class Cgroup {
                 : Duration.ofNanos(line("cpu", "cpu.stat", "throttled_time "));
     }
 
-    private Path folder(String controller) {
+    private Path directory(String controller) {
         return CgroupHierarchy.root(controller).resolve(name);
     }
 
     private void write(String controller, String file, long value) throws IOException {
-        Files.writeString(folder(controller).resolve(file), Long.toString(value));
+        Files.writeString(directory(controller).resolve(file), Long.toString(value));
     }
 
     private long number(String controller, String file) {
@@ -162,7 +162,7 @@ public final class Cgroup {
 
     private String read(String controller, String file) {
         try {
-            return Files.readString(folder(controller).resolve(file));
+            return Files.readString(directory(controller).resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(file + " of cgroup " + name + " could not be read", e);
         }

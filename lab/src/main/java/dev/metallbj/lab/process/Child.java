@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A child process of the lab. Thread-safe. */
 public final class Child {
-    private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(2);
+    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
     private final String name;
     private final Process process;
@@ -54,13 +54,13 @@ public final class Child {
     /**
      * Waits until the process has exited and its output has been read.
      *
-     * @return empty if it is still running after {@code limit}, or if the caller was interrupted; the interrupt flag
+     * @return empty if it is still running after {@code timeout}, or if the caller was interrupted; the interrupt flag
      *     stays set
      */
-    public OptionalInt awaitExit(Duration limit) {
+    public OptionalInt awaitExit(Duration timeout) {
         try {
-            if (process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS) && reader.isPresent()) {
-                reader.get().join(OUTPUT_LIMIT); // bounded, because a grandchild may hold the pipe open
+            if (process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS) && reader.isPresent()) {
+                reader.get().join(OUTPUT_TIMEOUT); // bounded, because a grandchild may hold the pipe open
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -69,14 +69,14 @@ public final class Child {
     }
 
     /**
-     * Sends SIGTERM, resumes the process if it is paused, and kills it after {@code limit}.
+     * Sends SIGTERM, resumes the process if it is paused, and kills it after {@code timeout}.
      *
      * @return the exit code, which is 137 if it had to be killed
      */
-    public int stop(Duration limit) {
+    public int stop(Duration timeout) {
         signal(Signal.TERM);
         signal(Signal.CONT);
-        OptionalInt code = awaitExit(limit);
+        OptionalInt code = awaitExit(timeout);
         return code.isPresent() ? code.getAsInt() : kill();
     }
 

@@ -21,7 +21,7 @@ public final class Processes {
      * and joins its cgroups. Arguments: the records directory, the number of cgroups, their {@code cgroup.procs} files,
      * the command.
      */
-    private static final String LAUNCH = """
+    private static final String LAUNCH_SCRIPT = """
             cat /proc/$$/stat > "$1/$$" || exit 127
             groups=$2
             shift 2
@@ -88,7 +88,7 @@ public final class Processes {
     }
 
     private List<String> argv(Command command) {
-        List<String> argv = new ArrayList<>(List.of("/bin/sh", "-c", LAUNCH, "launch"));
+        List<String> argv = new ArrayList<>(List.of("/bin/sh", "-c", LAUNCH_SCRIPT, "launch"));
         argv.add(run.records().processes().toString());
         List<Path> cgroups = command.cgroup().map(Cgroup::processFiles).orElse(List.of());
         argv.add(Integer.toString(cgroups.size()));

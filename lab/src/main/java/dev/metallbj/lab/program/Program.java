@@ -33,10 +33,10 @@ public final class Program {
     public static final int STATUS_PAGE_PORT = 7480;
 
     /** Probe less often under a CPU limit, because each probe uses the component's quota. */
-    private static final Duration LIMITED_PACE = Duration.ofMillis(250);
+    private static final Duration LIMITED_POLL_INTERVAL = Duration.ofMillis(250);
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-    private static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(5);
     // The header of Prometheus 2, which prefers OpenMetrics. The response must still be text 0.0.4 (behaviour 9).
     private static final String PROMETHEUS_ACCEPT =
             "application/openmetrics-text;version=1.0.0;q=0.5,application/openmetrics-text;version=0.0.1;q=0.4,"
@@ -138,10 +138,10 @@ public final class Program {
     /**
      * Waits for a matching log line, which may already have been written.
      *
-     * @throws IllegalStateException if none appears within {@code limit}; the message includes the end of the log
+     * @throws IllegalStateException if none appears within {@code timeout}; the message includes the end of the log
      */
-    public LogLine awaitLog(Predicate<LogLine> wanted, Duration limit) {
-        return awaitLog(0, wanted, limit);
+    public LogLine awaitLog(Predicate<LogLine> wanted, Duration timeout) {
+        return awaitLog(0, wanted, timeout);
     }
 
     /**
@@ -149,8 +149,8 @@ public final class Program {
      *
      * @param from the number of lines to skip; {@code log().size()} waits for a new line
      */
-    public LogLine awaitLog(int from, Predicate<LogLine> wanted, Duration limit) {
-        return log.await(from, wanted, limit).orElseThrow(() -> complaint("did not log what was waited for", limit));
+    public LogLine awaitLog(int from, Predicate<LogLine> wanted, Duration timeout) {
+        return log.await(from, wanted, timeout).orElseThrow(() -> failure("did not log the expected line", timeout));
     }
 
     /**
@@ -184,31 +184,32 @@ public final class Program {
 
     /** Probes readiness. Returns false if the component is not listening yet. */
     public boolean isReady() {
-        return answersOk("/readyz");
+        return respondsOk("/readyz");
     }
 
     /** Probes liveness. */
     public boolean isHealthy() {
-        return answersOk("/healthz");
+        return respondsOk("/healthz");
     }
 
     /**
      * Waits until the component is ready.
      *
-     * @throws IllegalStateException if it exits or is not ready within {@code limit}; the message includes the
+     * @throws IllegalStateException if it exits or is not ready within {@code timeout}; the message includes the
      *     readiness response and the end of the log
      */
-    public void awaitReady(Duration limit) {
+    public void awaitReady(Duration timeout) {
         BooleanSupplier isOver = () -> !child.isAlive() || isReady();
-        boolean inTime = limits.isPresent() ? Await.every(LIMITED_PACE, limit, isOver) : Await.until(limit, isOver);
+        boolean inTime =
+                limits.isPresent() ? Await.every(LIMITED_POLL_INTERVAL, timeout, isOver) : Await.until(timeout, isOver);
         if (!inTime || !child.isAlive()) {
-            throw complaint("is not ready" + (child.isAlive() ? " (" + readiness() + ")" : ""), limit);
+            throw failure("is not ready" + (child.isAlive() ? " (" + readiness() + ")" : ""), timeout);
         }
     }
 
     /** Sends SIGTERM, as the kubelet does, and returns the exit code. */
     public int stop() {
-        return child.stop(STOP_LIMIT);
+        return child.stop(STOP_TIMEOUT);
     }
 
     /** Sends SIGKILL to simulate a crash. */
@@ -230,12 +231,12 @@ public final class Program {
     private String readiness() {
         try {
             return get(HEALTH_PORT, "/readyz", Map.of()).body().strip();
-        } catch (UncheckedIOException silent) {
-            return String.valueOf(silent.getMessage());
+        } catch (UncheckedIOException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
-    private boolean answersOk(String path) {
+    private boolean respondsOk(String path) {
         try {
             return get(HEALTH_PORT, path, Map.of()).status() == 200;
         } catch (IllegalStateException | UncheckedIOException e) {
@@ -245,20 +246,20 @@ public final class Program {
 
     private Http.Reply get(int port, String path, Map<String, String> headers) {
         try {
-            return Http.get(namespace, "http://127.0.0.1:" + port + path, HTTP_LIMIT, headers);
+            return Http.get(namespace, "http://127.0.0.1:" + port + path, HTTP_TIMEOUT, headers);
         } catch (IOException e) {
-            throw new UncheckedIOException(child + " does not answer on port " + port, e);
+            throw new UncheckedIOException(child + " does not respond on port " + port, e);
         }
     }
 
-    private IllegalStateException complaint(String what, Duration limit) {
+    private IllegalStateException failure(String what, Duration timeout) {
         OptionalInt code = child.exitCode();
         boolean outOfMemory =
                 code.isPresent() && limits.filter(group -> group.oomKills() > 0).isPresent();
         String state = (code.isPresent() ? "ended with " + code.getAsInt() + " and " : "")
                 + (outOfMemory ? "was killed at its memory limit and " : "");
-        return new IllegalStateException(child + " " + state + what + " within " + limit.toMillis() + " ms; the end of "
-                + child.log() + ":\n" + child.logTail(20));
+        return new IllegalStateException(child + " " + state + what + " within " + timeout.toMillis()
+                + " ms; the end of " + child.log() + ":\n" + child.logTail(20));
     }
 
     @Override

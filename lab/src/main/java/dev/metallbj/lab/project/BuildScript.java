@@ -28,7 +28,7 @@ public final class BuildScript {
             String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
             int code = process.waitFor();
             if (code != 0) {
-                throw new IllegalStateException(script + " ended with " + code + "; what it printed says why");
+                throw new IllegalStateException(script + " exited with " + code + "; see its output above");
             }
             return Path.of(printed);
         } catch (IOException e) {

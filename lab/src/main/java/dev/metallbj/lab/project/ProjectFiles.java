@@ -14,13 +14,12 @@ public final class ProjectFiles {
      */
     public static Path root() {
         Path start = Path.of("").toAbsolutePath();
-        for (Path folder = start; folder != null; folder = folder.getParent()) {
-            if (Files.exists(folder.resolve("lab/apiserver/build.sh"))) {
-                return folder;
+        for (Path directory = start; directory != null; directory = directory.getParent()) {
+            if (Files.exists(directory.resolve("lab/apiserver/build.sh"))) {
+                return directory;
             }
         }
-        throw new IllegalStateException(
-                "no folder above " + start + " is the project's; start the lab from inside the project");
+        throw new IllegalStateException(start + " is not inside the project; start the lab from inside the project");
     }
 
     /** Returns a file or directory that must exist, such as {@code lab/manifests}. */

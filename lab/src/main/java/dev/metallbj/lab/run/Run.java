@@ -36,13 +36,13 @@ public final class Run implements AutoCloseable {
      * @throws UncheckedIOException if the directory cannot be created
      */
     public static Run begin() {
-        try (RunsFolder runs = RunsFolder.lock()) {
-            Leftovers.removeIn(runs.path());
+        try (RunsDirectory runs = RunsDirectory.lock()) {
+            RunCleaner.removeIn(runs.path());
             Run run = create(runs.path());
             Runtime.getRuntime().addShutdownHook(run.hook);
             return run;
         } catch (IOException e) {
-            throw new UncheckedIOException("a folder for the lab's run could not be made", e);
+            throw new UncheckedIOException("cannot create the directory for the lab's run", e);
         }
     }
 
@@ -96,7 +96,7 @@ public final class Run implements AutoCloseable {
         closed = true;
         closeables.forEach(Run::closeQuietly);
         closeables.clear();
-        Leftovers.remove(records);
+        RunCleaner.remove(records);
         if (!Thread.currentThread().equals(hook)) {
             removeHook();
         }

@@ -26,15 +26,15 @@ import java.util.function.BooleanSupplier;
  * prerequisite.
  */
 public final class Training {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration PACE = Duration.ofMillis(50);
-    private static final String OPERATOR = "metallb"; // as in the manifests
-    private static final String USERS = "default";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final String OPERATOR_NAMESPACE = "metallb"; // as in the manifests
+    private static final String SERVICE_NAMESPACE = "default";
     private static final List<String> SERVICES = List.of("web-service", "database");
 
     private final Lab lab;
-    private final Recording controllerClasses;
-    private final Recording speakerClasses;
+    private final AotRecording controllerClasses;
+    private final AotRecording speakerClasses;
 
     private Training(Lab lab) {
         this.lab = lab;
@@ -42,12 +42,12 @@ public final class Training {
         this.speakerClasses = ofSpeaker(lab.run().folder());
     }
 
-    private static Recording ofController(Path folder) {
-        return Recording.of(Program.Kind.CONTROLLER, folder);
+    private static AotRecording ofController(Path folder) {
+        return AotRecording.of(Program.Kind.CONTROLLER, folder);
     }
 
-    private static Recording ofSpeaker(Path folder) {
-        return Recording.of(Program.Kind.SPEAKER, folder);
+    private static AotRecording ofSpeaker(Path folder) {
+        return AotRecording.of(Program.Kind.SPEAKER, folder);
     }
 
     private static boolean isUpToDate() {
@@ -60,14 +60,14 @@ public final class Training {
         if (isUpToDate()) {
             return;
         }
-        Optional<String> obstacle = Requirements.check().or(Training::noApiServer);
-        if (obstacle.isPresent()) {
-            System.err.println("no AOT caches, programs start slower: " + obstacle.get());
+        Optional<String> problem = Requirements.check().or(Training::checkApiServer);
+        if (problem.isPresent()) {
+            System.err.println("skipping the AOT caches, so the components start more slowly: " + problem.get());
             System.exit(2);
         }
         try (Lab lab = Lab.builder()
                 .nodes(2)
-                .namespace(OPERATOR)
+                .namespace(OPERATOR_NAMESPACE)
                 .crds(ProjectFiles.get("crds/manifests"))
                 .start()) {
             new Training(lab).run();
@@ -79,10 +79,10 @@ public final class Training {
     }
 
     /** Does not install the API server, because that can take minutes. */
-    private static Optional<String> noApiServer() {
+    private static Optional<String> checkApiServer() {
         return Binaries.present().isPresent()
                 ? Optional.empty()
-                : Optional.of("there is no kube-apiserver; make apiserver builds one");
+                : Optional.of("there is no kube-apiserver; run make apiserver");
     }
 
     private void run() {
@@ -93,35 +93,35 @@ public final class Training {
         Node first = lab.nodes().getFirst();
         Program controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
         Program speaker = lab.startSpeaker(first, List.of(), speakerClasses.begin(), Optional.empty());
-        controller.awaitReady(LIMIT);
-        speaker.awaitReady(LIMIT);
-        work(controller, speaker);
+        controller.awaitReady(TIMEOUT);
+        speaker.awaitReady(TIMEOUT);
+        runWorkload(controller, speaker);
         controllerClasses.end(controller);
         speakerClasses.end(speaker);
-        report(controllerClasses.make(lab.processes()), controllerClasses);
-        report(speakerClasses.make(lab.processes()), speakerClasses);
+        report(controllerClasses.buildCache(lab.processes()), controllerClasses);
+        report(speakerClasses.buildCache(lab.processes()), speakerClasses);
     }
 
-    private void work(Program controller, Program speaker) {
-        apply("ipaddresspool.yaml", OPERATOR);
-        apply("l2advertisement-minimal.yaml", OPERATOR);
-        apply("services.yaml", USERS);
-        SERVICES.forEach(service -> lab.endpoints().setReady(USERS, service, lab.nodes()));
+    private void runWorkload(Program controller, Program speaker) {
+        apply("ipaddresspool.yaml", OPERATOR_NAMESPACE);
+        apply("l2advertisement-minimal.yaml", OPERATOR_NAMESPACE);
+        apply("services.yaml", SERVICE_NAMESPACE);
+        SERVICES.forEach(service -> lab.endpoints().setReady(SERVICE_NAMESPACE, service, lab.nodes()));
         List<String> addresses = SERVICES.stream().map(this::awaitAddress).toList();
-        addresses.forEach(
-                ip -> await("an answer for " + ip, () -> !lab.client().arp(ip).isEmpty()));
+        addresses.forEach(ip ->
+                await("an ARP reply for " + ip, () -> !lab.client().arp(ip).isEmpty()));
         Program other = lab.startSpeaker(lab.nodes().getLast());
         await("two members of the group", () -> speaker.members("alive") == 2);
-        apply("l2advertisement-full.yaml", OPERATOR);
+        apply("l2advertisement-full.yaml", OPERATOR_NAMESPACE);
         controller.metrics();
         speaker.metrics();
-        standIn(other, addresses.getLast());
+        exerciseStandIn(other, addresses.getLast());
         Program next = lab.startSpeaker(lab.nodes().getLast());
-        next.awaitReady(LIMIT);
+        next.awaitReady(TIMEOUT);
         next.stop();
         lab.kubernetes()
                 .services()
-                .inNamespace(USERS)
+                .inNamespace(SERVICE_NAMESPACE)
                 .withName(SERVICES.getFirst())
                 .delete();
         await("one member of the group", () -> speaker.members("alive") == 1);
@@ -131,10 +131,10 @@ public final class Training {
     }
 
     /** Every rolling update uses a stand-in. Loading its classes then would take most of a second under a CPU limit. */
-    private void standIn(Program other, String address) {
+    private void exerciseStandIn(Program other, String address) {
         Node node = lab.nodes().getLast();
-        other.awaitReady(LIMIT);
-        ServiceHome.set(lab.kubernetes(), USERS, SERVICES.getLast(), node);
+        other.awaitReady(TIMEOUT);
+        ServiceHome.set(lab.kubernetes(), SERVICE_NAMESPACE, SERVICES.getLast(), node);
         MacAddress mac = MacAddress.parse(node.host().addresses().mac());
         await(
                 address + " at " + node,
@@ -157,14 +157,14 @@ public final class Training {
     }
 
     private List<String> addresses(String service) {
-        return ServiceAddresses.of(lab.kubernetes(), USERS, service);
+        return ServiceAddresses.of(lab.kubernetes(), SERVICE_NAMESPACE, service);
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Await.require(PACE, LIMIT, condition, () -> "not yet " + what);
+        Await.require(POLL_INTERVAL, TIMEOUT, condition, () -> "still waiting for " + what);
     }
 
-    private static void report(long bytes, Recording recording) {
+    private static void report(long bytes, AotRecording recording) {
         System.out.printf("%s: %d MiB%n", recording.cache(), bytes >> 20);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class LoopbackWebhook {
     private static final int PORT = 9443;
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final String MANIFEST = """
             apiVersion: v1
@@ -58,7 +58,7 @@ public final class LoopbackWebhook {
                 .applyText(
                         MANIFEST, lab.namespace(), Map.of("OPERATOR", lab.namespace(), "PORT", Integer.toString(PORT)));
         Program controller = lab.startController(FLAGS, Map.of(), Optional.empty());
-        controller.awaitReady(LIMIT);
+        controller.awaitReady(TIMEOUT);
         controller.stop();
     }
 }

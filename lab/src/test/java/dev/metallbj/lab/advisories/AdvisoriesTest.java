@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AdvisoriesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final LocalDate TODAY = LocalDate.of(2026, 1, 2);
-    private static final String BILL = """
+    private static final String SBOM = """
             {"bomFormat": "CycloneDX", "components": [
               {"group": "org.yaml", "name": "snakeyaml", "version": "1.30", "purl": "pkg:maven/org.yaml/snakeyaml@1.30?type=jar"},
               {"group": "ch.qos.logback", "name": "logback-core", "version": "1.5.38", "purl": "pkg:maven/ch.qos.logback/logback-core@1.5.38?type=jar"},
@@ -41,7 +41,7 @@ class AdvisoriesTest {
     @TempDir
     Path folder;
 
-    private final List<JsonNode> asked = new CopyOnWriteArrayList<>();
+    private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
     @BeforeEach
@@ -56,7 +56,7 @@ class AdvisoriesTest {
     }
 
     @Test
-    void aTableNamesThem() throws IOException {
+    void listsAdvisoriesInATable() throws IOException {
         serve(Map.of(
                 "org.yaml:snakeyaml", List.of("GHSA-1", "GHSA-2"),
                 "glibc", List.of("DSA-1", "DEBIAN-CVE-1")));
@@ -85,17 +85,17 @@ class AdvisoriesTest {
                 | GHSA-2 | org.yaml:snakeyaml | 1.30 | First line. | none yet |
                 | DSA-1 | glibc | 2.36-9+deb12u9 | glibc - update | 2.36-9+deb12u10 |
                 """, page(url()));
-        JsonNode first = asked.getFirst().path("queries").path(0);
+        JsonNode first = requests.getFirst().path("queries").path(0);
         assertEquals(JSON.readTree("""
                 {"version": "1.30", "package": {"ecosystem": "Maven", "name": "org.yaml:snakeyaml"}}"""), first);
     }
 
     @Test
-    void laterPagesAreRead() throws IOException {
+    void followsPagination() throws IOException {
         server.createContext("/v1/querybatch", exchange -> {
             JsonNode query = JSON.readTree(exchange.getRequestBody()).path("queries");
-            asked.add(query);
-            answer(
+            requests.add(query);
+            respond(
                     exchange,
                     query.size() > 1
                             ? "{\"results\": [{\"vulns\": [{\"id\": \"GHSA-1\"}], \"next_page_token\": \"more\"}, {}, {}]}"
@@ -107,31 +107,31 @@ class AdvisoriesTest {
         String page = page(url() + "/");
 
         assertTrue(page.contains("| GHSA-1 |") && page.contains("| GHSA-2 |"), page);
-        assertEquals("more", asked.getLast().path(0).path("page_token").asText());
+        assertEquals("more", requests.getLast().path(0).path("page_token").asText());
         assertEquals(
                 "snakeyaml",
-                asked.getLast().path(0).path("package").path("name").asText().split(":")[1]);
+                requests.getLast().path(0).path("package").path("name").asText().split(":")[1]);
     }
 
     @Test
-    void noneIsSaidWithTheDate() throws IOException {
+    void reportsNoAdvisoriesWithTheDate() throws IOException {
         serve(Map.of());
         assertEquals("# Advisories\n\nOn 2026-01-02 there were none about the 3 packages in the image.\n", page(url()));
     }
 
     @Test
-    void withoutAnAnswerItSaysWhy() throws IOException {
+    void reportsWhyTheLookupFailed() throws IOException {
         assertReason("`OSV_URL`", "");
         assertReason("status 404", url());
         assertReason("no URL of HTTP", "no url");
         assertReason("no URL of HTTP", "osv.example");
-        server.createContext("/text", exchange -> answer(exchange, "<html>"));
+        server.createContext("/text", exchange -> respond(exchange, "<html>"));
         assertReason("no JSON", url() + "/text");
-        server.createContext("/short", exchange -> answer(exchange, "{\"results\": [{}]}"));
+        server.createContext("/short", exchange -> respond(exchange, "{\"results\": [{}]}"));
         assertReason("1 results for 3 queries", url() + "/short");
         server.createContext(
                 "/endless",
-                exchange -> answer(
+                exchange -> respond(
                         exchange,
                         "{\"results\": [" + "{\"next_page_token\": \"x\"},".repeat(2)
                                 + "{\"next_page_token\": \"x\"}]}"));
@@ -142,7 +142,7 @@ class AdvisoriesTest {
     }
 
     @Test
-    void anAnswerThatStopsHalfwayIsNotAwaited() throws IOException {
+    void timesOutOnAStalledResponse() throws IOException {
         server.createContext("/", exchange -> {
             exchange.sendResponseHeaders(200, 1000);
             exchange.getResponseBody().write('{');
@@ -163,9 +163,9 @@ class AdvisoriesTest {
     }
 
     private SequencedSet<Dependency> dependencies() throws IOException {
-        Path bill = Files.writeString(folder.resolve("image.cdx.json"), BILL);
+        Path sbom = Files.writeString(folder.resolve("image.cdx.json"), SBOM);
         // The SBOMs of two architectures list the same packages.
-        return BillOfMaterials.read(List.of(bill, bill));
+        return SbomReader.read(List.of(sbom, sbom));
     }
 
     private String url() {
@@ -176,7 +176,7 @@ class AdvisoriesTest {
     private void serve(Map<String, List<String>> ids) {
         server.createContext("/v1/querybatch", exchange -> {
             JsonNode query = JSON.readTree(exchange.getRequestBody());
-            asked.add(query);
+            requests.add(query);
             List<String> results = new ArrayList<>();
             for (JsonNode one : query.path("queries")) {
                 List<String> found = ids
@@ -186,15 +186,15 @@ class AdvisoriesTest {
                         .toList();
                 results.add(found.isEmpty() ? "{}" : "{\"vulns\": " + found + "}");
             }
-            answer(exchange, "{\"results\": " + results + "}");
+            respond(exchange, "{\"results\": " + results + "}");
         });
     }
 
     private void advisory(String id, String json) {
-        server.createContext("/v1/vulns/" + id, exchange -> answer(exchange, json));
+        server.createContext("/v1/vulns/" + id, exchange -> respond(exchange, json));
     }
 
-    private static void answer(HttpExchange exchange, String json) throws IOException {
+    private static void respond(HttpExchange exchange, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(200, body.length);
         exchange.getResponseBody().write(body);

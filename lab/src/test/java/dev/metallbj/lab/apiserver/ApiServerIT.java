@@ -60,7 +60,7 @@ class ApiServerIT {
     }
 
     @Test
-    void isOfTheVersionThatIsAskedFor() {
+    void runsTheRequestedVersion() {
         String version = server.client().getKubernetesVersion().getGitVersion();
         System.out.println("Kubernetes " + version);
         assertEquals(Binaries.chosenVersion().map(chosen -> "v" + chosen).orElse(version), version);
@@ -97,7 +97,7 @@ class ApiServerIT {
     }
 
     @Test
-    void refusesWhatTheSchemaRefusesAndFillsInDefaults(@TempDir Path folder) throws IOException {
+    void enforcesTheSchemaAndAppliesDefaults(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("widgets.yaml"), WIDGETS);
         server.manifests().installCrds(folder);
         String small = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: small}, spec: {size: 3}}";
@@ -105,24 +105,24 @@ class ApiServerIT {
         var applied = server.manifests().applyText(small, "default", Map.of()).getFirst();
         assertEquals("red", applied.get("spec", "colour"));
 
-        var refused = assertThrows(
+        var rejected = assertThrows(
                 KubernetesClientException.class,
                 () -> server.manifests().applyText(small, "default", Map.of("size: 3", "size: 30")));
-        assertEquals(422, refused.getCode());
+        assertEquals(422, rejected.getCode());
     }
 
     @Test
     void aUserMayOnlyDoWhatRolesGrant() {
         try (KubernetesClient guest = server.newClient("guest")) {
-            var refused = assertThrows(
+            var rejected = assertThrows(
                     KubernetesClientException.class,
                     () -> guest.services().inNamespace("default").list());
-            assertEquals(403, refused.getCode());
+            assertEquals(403, rejected.getCode());
         }
     }
 
     @Test
-    void keepsItsDataAndPortWhenItIsStartedAgain() {
+    void keepsItsDataAndPortAcrossARestart() {
         var configMap = new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName("kept")
@@ -146,7 +146,7 @@ class ApiServerIT {
     }
 
     @Test
-    void saysWhyItDoesNotStart() {
+    void reportsWhyItFailedToStart() {
         var failure = assertThrows(
                 IllegalStateException.class,
                 () -> ApiServer.builder()
@@ -157,7 +157,7 @@ class ApiServerIT {
     }
 
     @Test
-    void kubeconfigIsAFileThatClientsRead() throws IOException {
+    void writesAKubeconfigOnlyForKnownUsers() throws IOException {
         assertTrue(Files.readString(server.kubeconfig()).contains(server.url()));
         assertThrows(IllegalArgumentException.class, () -> server.kubeconfig("nobody"));
     }

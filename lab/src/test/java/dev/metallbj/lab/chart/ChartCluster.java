@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  */
 final class ChartCluster implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
-    static final Duration LIMIT = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String IMAGE = "localhost/metallb-java:" + ProjectFiles.version();
 
     private final ApiServer server = ApiServer.builder().startOnLoopback();
@@ -71,10 +71,10 @@ final class ChartCluster implements AutoCloseable {
 
     /** Runs kubectl as the administrator. */
     String kubectl(String... arguments) {
-        return new Kubectl(kubectlProgram(), server.kubeconfig()).run(arguments);
+        return new Kubectl(kubectlPath(), server.kubeconfig()).run(arguments);
     }
 
-    static Path kubectlProgram() {
+    static Path kubectlPath() {
         return Binaries.find().kubectl();
     }
 
@@ -110,7 +110,7 @@ final class ChartCluster implements AutoCloseable {
     }
 
     /** Asserts that both workloads run this project's image, with nothing of MetalLB left in their specs. */
-    void assertOurs() {
+    void assertMigrated() {
         var apps = client().apps();
         var controller = apps.deployments()
                 .inNamespace(SYSTEM)
@@ -152,9 +152,9 @@ final class ChartCluster implements AutoCloseable {
     }
 
     /** Deletes all releases and the objects that outlive them. */
-    void empty() {
+    void reset() {
         // If a CRD is deleted before it is served, the API server retries only after several minutes.
-        UsersObjects.awaitKinds(this);
+        UserObjects.awaitKinds(this);
         kubectl("delete", "validatingwebhookconfigurations,crds", "--all");
         kubectl(
                 "delete",
@@ -183,8 +183,8 @@ final class ChartCluster implements AutoCloseable {
                     Controller.arguments(arguments, environment), Clients.connect(config, "metallb-controller"));
             controller.start();
             return controller;
-        } catch (Exception failed) {
-            throw new IllegalStateException("the controller does not start", failed);
+        } catch (Exception e) {
+            throw new IllegalStateException("the controller does not start", e);
         }
     }
 
@@ -198,7 +198,7 @@ final class ChartCluster implements AutoCloseable {
     }
 
     /** Runs a controller until it has configured its webhooks. */
-    void controllerStarts() {
+    void runControllerOnce() {
         try (Controller controller = startController()) {
             await(
                     () -> "webhooks, but " + controller.health().missing(),
@@ -249,16 +249,16 @@ final class ChartCluster implements AutoCloseable {
     }
 
     static void await(java.util.function.Supplier<String> what, BooleanSupplier condition) {
-        if (!Await.until(LIMIT, condition)) {
-            fail("not within " + LIMIT.toSeconds() + " s: " + what.get());
+        if (!Await.until(TIMEOUT, condition)) {
+            fail("timed out after " + TIMEOUT.toSeconds() + " s: " + what.get());
         }
     }
 
     private static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("no free port", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no free port", e);
         }
     }
 

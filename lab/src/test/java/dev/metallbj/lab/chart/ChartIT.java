@@ -46,7 +46,7 @@ class ChartIT {
     }
 
     @Test
-    void selectorsAreThoseThatCannotBeChangedAnyMore() {
+    void immutableSelectorsStayUnchanged() {
         for (String component : List.of("controller", "speaker")) {
             JsonNode workload = plain.get(component.equals("controller") ? DEPLOYMENT : DAEMON_SET);
             String selector =
@@ -64,7 +64,7 @@ class ChartIT {
     }
 
     @Test
-    void metricsServicesAreAlwaysThere() {
+    void alwaysRendersMetricsServices() {
         for (String component : List.of("controller", "speaker")) {
             JsonNode service = plain.get("Service/metallb-" + component + "-monitor-service");
             assertEquals("None", service.at("/spec/clusterIP").asText());
@@ -86,13 +86,13 @@ class ChartIT {
     }
 
     @Test
-    void allDefinitionsAreKept() {
-        List<JsonNode> definitions = plain.objects().entrySet().stream()
+    void allCrdsHaveTheKeepPolicy() {
+        List<JsonNode> crds = plain.objects().entrySet().stream()
                 .filter(object -> object.getKey().startsWith(CRD))
                 .map(java.util.Map.Entry::getValue)
                 .toList();
-        assertEquals(10, definitions.size());
-        for (JsonNode one : definitions) {
+        assertEquals(10, crds.size());
+        for (JsonNode one : crds) {
             assertEquals(
                     "keep",
                     one.at("/metadata/annotations")
@@ -103,11 +103,11 @@ class ChartIT {
     }
 
     @Test
-    void valuesLeaveTheDefinitionOfSessionsToFrrK8s() {
-        String definition = CRD + "bgpsessionstates.frrk8s.metallb.io";
-        assertTrue(plain.find(definition).isPresent());
+    void omitsTheSessionStateCrdForFrrK8s() {
+        String crd = CRD + "bgpsessionstates.frrk8s.metallb.io";
+        assertTrue(plain.find(crd).isPresent());
         for (String values : List.of("crds: {bgpSessionState: false}", "frrk8s: {external: true}")) {
-            assertTrue(Charts.render(helm, folder, values).find(definition).isEmpty(), values);
+            assertTrue(Charts.render(helm, folder, values).find(crd).isEmpty(), values);
         }
     }
 
@@ -123,8 +123,8 @@ class ChartIT {
                 .containsAll(
                         List.of("--bgp=false", "--bgp-cordon=ignore", "--bgp-drain-time=0", "--bgp-local-delay=1s")));
         assertFalse(set.get("Role/metallb-speaker").toString().contains("bgp"));
-        assertTrue(
-                Charts.refusal(helm, folder, "speaker: {bgp: {drainTime: 2}}").contains("drainTime"));
+        assertTrue(Charts.renderError(helm, folder, "speaker: {bgp: {drainTime: 2}}")
+                .contains("drainTime"));
     }
 
     @ParameterizedTest
@@ -139,7 +139,7 @@ class ChartIT {
     }
 
     @Test
-    void theSpeakerMayOnlySendFrames() {
+    void theSpeakerHasOnlyNetRaw() {
         JsonNode security = plain.container(DAEMON_SET).path("securityContext");
         assertEquals(json("""
                 {"runAsUser": 0, "allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
@@ -152,7 +152,7 @@ class ChartIT {
     }
 
     @Test
-    void theControllerIsNobody() {
+    void theControllerRunsUnprivilegedWithoutSurge() {
         JsonNode pod = plain.pod(DEPLOYMENT).path("spec");
         assertTrue(pod.at("/securityContext/runAsNonRoot").asBoolean());
         assertEquals(json("{\"drop\": [\"ALL\"]}"), plain.container(DEPLOYMENT).at("/securityContext/capabilities"));
@@ -168,7 +168,7 @@ class ChartIT {
     }
 
     @Test
-    void probesAskTheHealthPort() {
+    void probesUseTheHealthPort() {
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             JsonNode container = plain.container(workload);
             assertEquals("/readyz", container.at("/readinessProbe/httpGet/path").asText());
@@ -181,7 +181,7 @@ class ChartIT {
 
     /** The speaker's health port is on the host network, but only the local kubelet needs it. */
     @Test
-    void theSpeakersHealthIsForItsNodeAlone() {
+    void theSpeakersHealthPortBindsToLoopback() {
         JsonNode speaker = plain.container(DAEMON_SET);
         assertTrue(speaker.path("args").toString().contains("--health-probe-bind-address=127.0.0.1"));
         assertEquals("127.0.0.1", speaker.at("/livenessProbe/httpGet/host").asText());
@@ -191,7 +191,7 @@ class ChartIT {
     }
 
     @Test
-    void twoControllersRollAndHaveABudget() {
+    void twoReplicasGetARollingUpdateAndADisruptionBudget() {
         Rendered two = Charts.render(helm, folder, "controller: {replicas: 2}");
         assertEquals(
                 "RollingUpdate", two.get(DEPLOYMENT).at("/spec/strategy/type").asText());
@@ -219,7 +219,7 @@ class ChartIT {
     }
 
     @Test
-    void interfacesAreExcludedAsWithoutTheFile() {
+    void excludedInterfacesMatchTheSpeakersDefaults() {
         String file = plain.get("ConfigMap/metallb-excludel2")
                 .at("/data/excludel2.yaml")
                 .asText();
@@ -230,7 +230,7 @@ class ChartIT {
 
     /** Without the file, the speaker uses its default list. It reads the file once, so a new name forces a restart. */
     @Test
-    void noInterfaceIsExcludedWhereTheValuesSaySo() {
+    void disablingExcludeInterfacesExcludesNothing() {
         Rendered rendered = Charts.render(helm, folder, "speaker: {excludeInterfaces: {enabled: false}}");
         JsonNode volume = rendered.pod(DAEMON_SET).at("/spec/volumes/2");
         assertEquals("metallb-excludel2", volume.path("name").asText());
@@ -243,7 +243,7 @@ class ChartIT {
     }
 
     @Test
-    void withoutGossipTheSpeakersStillKnowWhoTheOthersAre() {
+    void theSpeakerSelectorIsSetEvenWithoutGossip() {
         Rendered rendered = Charts.render(helm, folder, "speaker: {memberlist: {enabled: false}}");
         List<String> names = rendered.container(DAEMON_SET).path("env").findValuesAsText("name");
         assertEquals(
@@ -253,7 +253,7 @@ class ChartIT {
     }
 
     @Test
-    void probesAndProgramMeetOnThePortOfTheValues() {
+    void aCustomProbePortSetsTheFlagAndTheContainerPort() {
         Rendered rendered = Charts.render(helm, folder, "speaker: {livenessProbe: {port: 18000}}");
         assertTrue(args(rendered, DAEMON_SET).contains("--health-probe-port=18000"));
         assertEquals(
@@ -264,7 +264,7 @@ class ChartIT {
 
     /** Helm treats a key without a value as a deletion of the default, but users mean a commented-out section. */
     @Test
-    void whatIsEmptiedIsTheDefault() throws Exception {
+    void anEmptySectionUsesItsDefaults() throws Exception {
         JsonNode values = new ObjectMapper()
                 .valueToTree(
                         Serialization.unmarshal(Files.readString(Path.of(Charts.CHART, "values.yaml")), Map.class));
@@ -293,7 +293,7 @@ class ChartIT {
     }
 
     @Test
-    void whatIsEmptiedInAPoolIsLeftOut() {
+    void omitsEmptyPoolFields() {
         Rendered rendered = Charts.render(helm, folder, """
                 ipAddressPools:
                 - name: 7
@@ -313,7 +313,7 @@ class ChartIT {
     }
 
     @Test
-    void numbersAreTextWhereTextIsMeant() {
+    void convertsNumbersWhereStringsAreRequired() {
         Rendered rendered = Charts.render(helm, folder, """
                 image: {tag: 20250101}
                 tls: {curvePreferences: 29}
@@ -331,7 +331,7 @@ class ChartIT {
     }
 
     @Test
-    void theClassIsALiteralArgumentOfBoth() {
+    void passesTheLoadBalancerClassToBothComponents() {
         Rendered rendered = Charts.render(helm, folder, "loadBalancerClass: metallb");
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).contains("--lb-class=metallb"));
@@ -340,7 +340,7 @@ class ChartIT {
     }
 
     @Test
-    void theUsersTolerationsComeAfterTheMasters() {
+    void userTolerationsFollowTheControlPlaneOnes() {
         Rendered rendered = Charts.render(helm, folder, "speaker: {tolerations: [{key: mine, operator: Exists}]}");
         assertEquals(
                 List.of("node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "mine"),
@@ -350,7 +350,7 @@ class ChartIT {
     }
 
     @Test
-    void poolsBecomeOneConfigMapWhereverTheyStand() throws Exception {
+    void inlinePoolsAndAdvertisementsBecomeOneConfigMap() throws Exception {
         Rendered rendered = Charts.render(helm, folder, """
                 ipAddressPools: [{name: a, addresses: [192.0.2.0/28], labels: {zone: one}, serviceAllocation: {priority: 50}}]
                 spec:
@@ -389,9 +389,9 @@ class ChartIT {
             speaker: {livenessProbe: {port: 18000}, readinessProbe: {port: 18001}} | speaker.livenessProbe.port is 18000, speaker.readinessProbe.port is 18001
             prometheus: {serviceMonitor: {enabled: true}}                  | prometheus.serviceAccount is empty
             """)
-    void whatIsWrongIsRefusedWithItsPlace(String values, String expected) {
-        String refusal = Charts.refusal(helm, folder, values);
-        assertTrue(refusal.contains(expected), refusal);
+    void rejectsInvalidValuesWithTheirPath(String values, String expected) {
+        String error = Charts.renderError(helm, folder, values);
+        assertTrue(error.contains(expected), error);
     }
 
     @Test
@@ -430,7 +430,7 @@ class ChartIT {
     }
 
     @Test
-    void aCertificateTurnsMetricsToHttpsAndAsksWhoScrapes() {
+    void aCertificateEnablesAuthenticatedHttpsMetrics() {
         Rendered old = Charts.render(helm, folder, """
                 prometheus: {secureMetricsPort: 9120, controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}
                 """);
@@ -453,7 +453,7 @@ class ChartIT {
             {secureMetricsPort: 9120}                      | 9120
             {secureMetrics: true, secureMetricsPort: 9443} | 9443
             """)
-    void withoutACertificateTheProgramsMakeOne(String values, String port) {
+    void secureMetricsNeedNoCertificate(String values, String port) {
         Rendered rendered = Charts.render(helm, folder, "prometheus: " + values);
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).containsAll(List.of("--port=" + port, "--metrics-secure")));
@@ -467,7 +467,7 @@ class ChartIT {
 
     /** As with MetalLB, users select HTTPS endpoints by the port name. */
     @Test
-    void whatScrapesHttpsFindsThePortsByTheirName() {
+    void httpsScrapesUseTheHttpsPortName() {
         Rendered rendered = Charts.render(helm, folder, """
                 prometheus:
                   secureMetrics: true
@@ -513,7 +513,7 @@ class ChartIT {
     }
 
     @Test
-    void policiesOpenWhatIsServed() {
+    void networkPoliciesAllowTheWebhookAndTheApiServer() {
         Rendered rendered =
                 Charts.render(helm, folder, "networkpolicies: {enabled: true, defaultDeny: true, apiPort: 443}");
         String controller = rendered.get("NetworkPolicy/controller").toString();
@@ -523,7 +523,7 @@ class ChartIT {
     }
 
     @Test
-    void withoutWebhooksNothingOfThemIsLeft() {
+    void disablingWebhooksRemovesTheirObjects() {
         Rendered rendered = Charts.render(helm, folder, "controller: {webhookMode: disabled}");
         assertTrue(rendered.find("ValidatingWebhookConfiguration/metallb-webhook-configuration")
                 .isEmpty());
@@ -532,7 +532,7 @@ class ChartIT {
 
     /** Argo CD needs this: no cluster lookups, no random values, and no fields that the controller writes later. */
     @Test
-    void isTheSameEveryTime() {
+    void renderingIsDeterministic() {
         String values = Charts.file(
                 folder,
                 "ipAddressPools: [{name: a, addresses: [192.0.2.0/28]}, {name: b, addresses: [203.0.113.0/28]}]");
@@ -543,7 +543,7 @@ class ChartIT {
 
     @ParameterizedTest
     @MethodSource("valuesFiles")
-    void valuesFilesOfUsersRender(Path file) {
+    void sampleValuesFilesRender(Path file) {
         helm.run("template", "metallb", Charts.CHART, "-f", file.toString());
     }
 
@@ -552,10 +552,10 @@ class ChartIT {
     }
 
     @Test
-    void writtenFilesAreFresh() throws Exception {
+    void generatedFilesAreUpToDate() throws Exception {
         ChartFiles files = new ChartFiles(helm);
         List<String> stale = new ArrayList<>();
-        for (var written : List.of(files.insideTheChart(), files.manifests())) {
+        for (var written : List.of(files.generateChartFiles(), files.manifests())) {
             for (var file : written.entrySet()) {
                 Path path = dev.metallbj.lab.project.ProjectFiles.root().resolve(file.getKey());
                 if (!Files.exists(path) || !Files.readString(path).equals(file.getValue())) {
@@ -567,7 +567,7 @@ class ChartIT {
     }
 
     @Test
-    void theTestUsesTheSameImageAndNoOther() {
+    void theTestPodUsesTheControllerImage() {
         JsonNode pod = plain.get("Pod/metallb-test");
         assertEquals(
                 "test", pod.at("/metadata/annotations").path("helm.sh/hook").asText());
@@ -577,9 +577,9 @@ class ChartIT {
     }
 
     @Test
-    void helmFindsNothingToComplainAbout() {
-        String said = helm.run("lint", "--strict", Charts.CHART);
-        assertTrue(said.contains("0 chart(s) failed"), said);
+    void passesHelmLint() {
+        String output = helm.run("lint", "--strict", Charts.CHART);
+        assertTrue(output.contains("0 chart(s) failed"), output);
     }
 
     private static List<String> args(Rendered rendered, String workload) {

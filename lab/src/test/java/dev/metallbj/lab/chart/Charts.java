@@ -22,7 +22,7 @@ final class Charts {
     }
 
     /** Returns Helm's error message for invalid values. */
-    static String refusal(Helm helm, Path folder, String values) {
+    static String renderError(Helm helm, Path folder, String values) {
         Helm.Answer answer = helm.ask(withValues(folder, values));
         if (answer.code() == 0) {
             throw new AssertionError("accepted: " + values);

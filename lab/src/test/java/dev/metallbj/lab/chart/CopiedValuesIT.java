@@ -46,7 +46,7 @@ class CopiedValuesIT {
     private static final String PROBE = "(controller|speaker)\\.(\\w+Probe)";
 
     /** Maps each key to the JSON pointer at which its value appears in the {@link #view}. */
-    private static final Map<Pattern, String> MEANINGS = patterns(
+    private static final Map<Pattern, String> VALUE_POINTERS = patterns(
             PROBE + "\\.(\\w+(?:Threshold|Seconds))",
             "/$1/container/$2/$3",
             PROBE + "\\.port",
@@ -119,21 +119,21 @@ class CopiedValuesIT {
             "/on/alerts/usage");
 
     /** The keys that are checked separately, and those that apply only with HTTPS. */
-    private static final Pattern OTHERWISE =
+    private static final Pattern CHECKED_SEPARATELY =
             Pattern.compile("(controller|speaker)\\.image\\.\\w+|prometheus\\.serviceMonitor\\.\\w+\\.tlsConfig\\..*");
 
     @TempDir
     static Path folder = Path.of("");
 
     private static Helm helm;
-    private static Schema schema;
-    private static JsonNode ours;
+    private static ValuesSchema schema;
+    private static JsonNode chartDefaults;
 
     @BeforeAll
     static void read() throws Exception {
         helm = Helm.without(folder);
-        schema = Schema.read(ProjectFiles.get("helm/metallb/values.schema.json"));
-        ours = new ObjectMapper()
+        schema = ValuesSchema.read(ProjectFiles.get("helm/metallb/values.schema.json"));
+        chartDefaults = new ObjectMapper()
                 .valueToTree(Serialization.unmarshal(
                         Files.readString(ProjectFiles.get("helm/metallb/values.yaml")), Map.class));
     }
@@ -144,18 +144,18 @@ class CopiedValuesIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void everyDefaultMeansWhatItMeant(String version) {
+    void everyMetalLbDefaultKeepsItsEffect(String version) {
         String copy = MetalLbDefaults.file(version);
         Rendered rendered = Charts.render(helm, folder, copy);
         ObjectNode view = view(rendered);
         view.set("on", view(Charts.render(helm, folder, copy, "-f", Charts.file(folder, ALL_ON))));
         Map<String, String> wrong = new TreeMap<>();
         MetalLbDefaults.of(version).forEach((path, value) -> {
-            if (!isWithoutEffect(path) && !OTHERWISE.matcher(path).matches()) {
-                String found = isEmpty(value) ? emptyHere(path) : meaning(view, path);
+            if (!isWithoutEffect(path) && !CHECKED_SEPARATELY.matcher(path).matches()) {
+                String found = isEmpty(value) ? ownDefault(path) : renderedValue(view, path);
                 String wanted = isEmpty(value) ? "" : text(value);
                 if (!wanted.equals(found)) {
-                    wrong.put(path, "want " + wanted + ", but " + found);
+                    wrong.put(path, "expected " + wanted + ", but found " + found);
                 }
             }
         });
@@ -184,7 +184,7 @@ class CopiedValuesIT {
 
     /** A partial copy of the 0.16 values cannot be recognized, so the chart's notes explain how to enable HTTPS. */
     @Test
-    void onlyAWholeCopyOf016MeansHttpsByItself() {
+    void onlyAFullCopyOf016EnablesHttpsAutomatically() {
         assertFalse(Charts.render(helm, folder, "prometheus: {metricsPort: 9120}")
                 .text()
                 .contains("metricshttps"));
@@ -195,21 +195,21 @@ class CopiedValuesIT {
     }
 
     private static boolean isWithoutEffect(String path) {
-        return above(path).stream()
+        return pathAndParents(path).stream()
                 .map(schema.keys()::get)
-                .anyMatch(key ->
-                        key != null && (key.effect() == Schema.Effect.NONE || key.effect() == Schema.Effect.GONE));
+                .anyMatch(key -> key != null
+                        && (key.effect() == ValuesSchema.Effect.NONE || key.effect() == ValuesSchema.Effect.GONE));
     }
 
     /** Returns whether the key is used, or is inside a free-form value that is used. */
     private static boolean isUsed(String path) {
-        return above(path).stream()
+        return pathAndParents(path).stream()
                 .map(schema.keys()::get)
-                .anyMatch(key -> key != null && key.effect() == Schema.Effect.USED);
+                .anyMatch(key -> key != null && key.effect() == ValuesSchema.Effect.USED);
     }
 
     /** Returns the path and all of its parents. */
-    private static List<String> above(String path) {
+    private static List<String> pathAndParents(String path) {
         List<String> paths = new ArrayList<>(List.of(path));
         for (int dot = path.lastIndexOf('.'); dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
             paths.add(path.substring(0, dot));
@@ -228,20 +228,20 @@ class CopiedValuesIT {
     }
 
     /** Returns this chart's default, which must be empty where MetalLB's is, because Helm would merge the two. */
-    private static String emptyHere(String path) {
-        JsonNode value = ours.at("/" + path.replace('.', '/'));
+    private static String ownDefault(String path) {
+        JsonNode value = chartDefaults.at("/" + path.replace('.', '/'));
         return isEmpty(value) ? "" : value.toString();
     }
 
-    private static String meaning(JsonNode view, String path) {
-        for (Map.Entry<Pattern, String> meaning : MEANINGS.entrySet()) {
+    private static String renderedValue(JsonNode view, String path) {
+        for (Map.Entry<Pattern, String> meaning : VALUE_POINTERS.entrySet()) {
             Matcher matcher = meaning.getKey().matcher(path);
             if (matcher.matches()) {
                 JsonNode found = view.at(matcher.replaceFirst(meaning.getValue()));
                 return found.isMissingNode() ? "false" : text(found);
             }
         }
-        return "no test knows what it means";
+        return "the key has no entry in VALUE_POINTERS";
     }
 
     /** Arranges the rendered objects for lookup by JSON pointer. Under "has", everything that exists maps to true. */

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * instead of a registry, and omits waiting for Pods, because none run here.
  */
 final class DocumentedCommands {
-    private static final int LIMIT_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final ChartCluster cluster;
     private final Path folder;
@@ -40,8 +40,8 @@ final class DocumentedCommands {
      *
      * @param helm the major version; Helm 4 gets the extra flag that the guide describes
      */
-    void run(String mark, int helm) {
-        String commands = block(mark, "")
+    void run(String marker, int helm) {
+        String commands = block(marker, "")
                 .replaceAll("oci://\\S+/metallb\\b", "helm/metallb")
                 .replace(" --wait --timeout 10m", "")
                 .replace("NODE", "node-1")
@@ -60,11 +60,11 @@ final class DocumentedCommands {
                 .merge(
                         "PATH",
                         cluster.helm(helm).program().getParent() + ":"
-                                + ChartCluster.kubectlProgram().getParent(),
+                                + ChartCluster.kubectlPath().getParent(),
                         (path, own) -> own + ":" + path);
         try {
             Process process = shell.start();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
                 fail(commands + "\n" + Files.readString(log));
             }
@@ -76,10 +76,10 @@ final class DocumentedCommands {
         }
     }
 
-    private static String block(String mark, String language) {
+    private static String block(String marker, String language) {
         try {
             String page = Files.readString(ProjectFiles.get("docs/guides/migration.md"));
-            String begin = "<!-- tested: " + mark + " -->\n```" + language + "\n";
+            String begin = "<!-- tested: " + marker + " -->\n```" + language + "\n";
             int start = page.indexOf(begin);
             assertTrue(start >= 0, begin);
             return page.substring(start + begin.length(), page.indexOf("\n```", start + begin.length()));

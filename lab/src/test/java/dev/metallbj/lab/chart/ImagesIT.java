@@ -36,7 +36,7 @@ class ImagesIT {
             {image: {repository: r.example/a, tag: 7}, speaker: {image: {repository: quay.io/metallb/speaker, tag: v0.14.9}}} | r.example/a:7
             {image: {repository: r.example/a}, speaker: {image: {tag: v0.14.9}}}                  | r.example/a:v0.14.9
             """)
-    void theOriginalsDefaultIsThisProgramsOwn(String values, String image) {
+    void metalLbsDefaultImageSelectsTheChartsImage(String values, String image) {
         assertEquals(image.replace("VERSION", ProjectFiles.version()), speakerImage(values));
     }
 
@@ -53,28 +53,28 @@ class ImagesIT {
                 "registry.example/mirrored-metallb-speaker",
                 "registry.example/mirror/metallb/speaker:v0.13.12"
             })
-    void mirrorsAreRefused(String repository) {
-        String refusal = Charts.refusal(helm, folder, "speaker: {image: {repository: \"" + repository + "\"}}");
-        assertTrue(refusal.contains("speaker.image.repository: " + repository), refusal);
+    void rejectsMirrorsOfMetalLbsImage(String repository) {
+        String error = Charts.renderError(helm, folder, "speaker: {image: {repository: \"" + repository + "\"}}");
+        assertTrue(error.contains("speaker.image.repository: " + repository), error);
     }
 
     @Test
-    void oneMessageNamesEveryPlace() {
-        String refusal = Charts.refusal(helm, folder, """
+    void oneErrorListsEveryRejectedImage() {
+        String error = Charts.renderError(helm, folder, """
                 image: {repository: quay.io/metallb/speaker}
                 controller: {image: {repository: registry.example/mirror/metallb/controller, tag: v0.14.9}}
                 speaker: {image: {repository: bitnami/metallb-speaker, tag: 0.14.9}}
                 """);
-        assertTrue(refusal.contains("  image.repository: quay.io/metallb/speaker\n"), refusal);
+        assertTrue(error.contains("  image.repository: quay.io/metallb/speaker\n"), error);
         assertTrue(
-                refusal.contains(
+                error.contains(
                         "  controller.image.repository: registry.example/mirror/metallb/controller   (and controller.image.tag: v0.14.9)\n"),
-                refusal);
+                error);
         assertTrue(
-                refusal.contains(
+                error.contains(
                         "  speaker.image.repository: bitnami/metallb-speaker   (and speaker.image.tag: 0.14.9)\n"),
-                refusal);
-        assertTrue(refusal.contains("    repository: registry.example/you/metallb-java\n"), refusal);
+                error);
+        assertTrue(error.contains("    repository: registry.example/you/metallb-java\n"), error);
     }
 
     /** Users may push this project's image under any name. */
@@ -88,7 +88,7 @@ class ImagesIT {
             {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:VERSION
             image: {repository: "registry.example/you/metallb-java@sha256:0123"}                | registry.example/you/metallb-java@sha256:0123
             """)
-    void noImageOfThisProgramIsRefused(String values, String image) {
+    void acceptsThisProjectsImageUnderAnyName(String values, String image) {
         assertEquals(image.replace("VERSION", ProjectFiles.version()), speakerImage(values));
     }
 

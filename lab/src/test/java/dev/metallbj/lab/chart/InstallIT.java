@@ -58,7 +58,7 @@ class InstallIT {
     }
 
     @Test
-    void poolsOfTheValuesKeepTheirUidUntilTheyAreTakenOut() {
+    void inlinePoolsKeepTheirUidsUntilTheyAreRemoved() {
         cluster.upgrade(Charts.CHART, ONE_POOL);
         try (Controller controller = cluster.runController()) {
             Map<String, String> first = cluster.uids();
@@ -89,7 +89,7 @@ class InstallIT {
     }
 
     @Test
-    void poolsAndAddressesOutliveTheReleaseAndMeetTheNextOne() {
+    void poolsAndIpsSurviveAReinstall() {
         cluster.upgrade(Charts.CHART, ONE_POOL);
         Map<String, String> uids;
         try (Controller controller = cluster.runController()) {
@@ -118,7 +118,7 @@ class InstallIT {
     }
 
     @Test
-    void aPoolThatIsRefusedKeepsNoOtherAndIsNamed() {
+    void aRejectedPoolIsReportedAndDoesNotBlockOthers() {
         cluster.upgrade(Charts.CHART, """
                 ipAddressPools:
                 - {name: bad, addresses: [192.0.2.0/28], avoidBuggyIP: true}
@@ -141,7 +141,7 @@ class InstallIT {
     }
 
     @Test
-    void valuesFilesOfUsersInstallAndTheirObjectsExist() throws Exception {
+    void sampleValuesFilesInstallAndCreateTheirObjects() throws Exception {
         Set<String> seen = new HashSet<>();
         for (Path file : Charts.valuesFiles()) {
             String text = Files.readString(file);
@@ -164,7 +164,7 @@ class InstallIT {
 
     /** This also holds after the controller has written its CA bundle into the webhook configuration. */
     @Test
-    void whatIsAppliedTwiceIsNotChanged() {
+    void reapplyingTheChartChangesNothing() {
         String notes = cluster.upgrade(
                 Charts.CHART, "{frrk8s: {enabled: true}, contoller: {}, speaker: {frr: {enabled: false}}}");
         assertTrue(
@@ -266,7 +266,7 @@ class InstallIT {
 
     /** Follows a user's steps, except for {@code --wait}, because no Pods run here. */
     @Test
-    void aRepositoryServesIt() throws Exception {
+    void installsFromAChartRepository() throws Exception {
         Path files = Files.createDirectories(folder.resolve("repository"));
         for (String version : List.of("0.1.0", "0.1.1")) {
             dev.metallbj.lab.linux.Commands.run(

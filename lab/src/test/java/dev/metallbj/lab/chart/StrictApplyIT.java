@@ -49,14 +49,14 @@ class StrictApplyIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void aWholeCopyOfTheOriginalsDefaultsIsApplied(String version) {
+    void aFullCopyOfMetalLbsDefaultsApplies(String version) {
         String copy = MetalLbDefaults.file(version);
         apply(rendered(copy));
         apply(rendered(copy, "-f", Charts.file(folder, CopiedValuesIT.ALL_ON)));
     }
 
     @Test
-    void everythingThatSpeaksHttpsIsApplied() {
+    void allHttpsSettingsApply() {
         String on = Charts.file(folder, CopiedValuesIT.ALL_ON);
         apply(rendered("{controller: {replicas: 2}, prometheus: {secureMetrics: true}}", "-f", on));
         apply(rendered("tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}", "-f", on));
@@ -70,8 +70,8 @@ class StrictApplyIT {
     }
 
     @Test
-    void theInlineConfigurationComesBackAsObjects() {
-        Map<String, String> specs = appliedFrom(Charts.refusal(cluster.helm(), folder, """
+    void convertsConfigInlineToCustomResources() {
+        Map<String, String> specs = appliedFrom(Charts.renderError(cluster.helm(), folder, """
                 configInline:
                   peers:
                   - {peer-address: 203.0.113.1, peer-asn: 4200000000, my-asn: 64501, password: hunter2, node-selectors: [{match-labels: {rack-no: a}}]}
@@ -112,7 +112,7 @@ class StrictApplyIT {
 
     /** Covers both the content of MetalLB's old ConfigMap and the ConfigMap itself. */
     @Test
-    void theTextOfTheOldConfigMapIsReadToo() {
+    void convertsTheOldConfigMap() {
         String text = """
                 address-pools:
                 - name: default
@@ -125,7 +125,8 @@ class StrictApplyIT {
                 "{addresses=[192.0.2.200/29], autoAssign=true, avoidBuggyIPs=false}",
                 "L2Advertisement/default",
                 "{ipAddressPools=[default]}");
-        assertEquals(wanted, appliedFrom(Charts.refusal(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
+        assertEquals(
+                wanted, appliedFrom(Charts.renderError(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
 
         String file = Charts.file(folder, text);
         kubectl.run("create", "configmap", "old", "-n", ChartCluster.SYSTEM, "--from-file=config=" + file);
@@ -150,7 +151,7 @@ class StrictApplyIT {
     }
 
     @Test
-    void theNotesSayWhatBecameOfACopy() {
+    void theNotesExplainCopiedValues() {
         String old = notes(MetalLbDefaults.file("0.15.3")
                 .replace("\"repository\":\"quay.io/metallb/speaker\",\"tag\":null", "\"tag\":\"v0.15.3\""));
         assertTrue(
@@ -191,13 +192,13 @@ class StrictApplyIT {
     }
 
     /** Applies the manifests in an error message, and returns the specs of the resulting objects. */
-    private static Map<String, String> appliedFrom(String refusal) {
-        UsersObjects.awaitKinds(cluster);
+    private static Map<String, String> appliedFrom(String error) {
+        UserObjects.awaitKinds(cluster);
         cluster.deletePools();
         // The webhook is unreachable here.
         kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");
         kubectl.run("delete", "bgppeers,bgpadvertisements,bfdprofiles,communities", "--all", "-n", ChartCluster.SYSTEM);
-        apply(refusal.substring(refusal.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
+        apply(error.substring(error.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
         Map<String, String> specs = new TreeMap<>();
         var objects = cluster.objects(
                 "v1beta1", "IPAddressPool", "L2Advertisement", "BGPAdvertisement", "BFDProfile", "Community");

@@ -48,7 +48,7 @@ class UpgradeFromMetalLbIT {
 
     @AfterEach
     void remove() {
-        cluster.empty();
+        cluster.reset();
     }
 
     /** {@code with} holds two major versions of Helm: the one that installs MetalLB, and the one that upgrades. */
@@ -59,15 +59,16 @@ class UpgradeFromMetalLbIT {
         "0.15.2, 4 4, configurationstates",
         "0.16.1, 3 3, ''",
     })
-    void nothingIsLostAndNoAddressMoves(String version, String with, String unknown) {
+    void upgradeAndRollbackPreserveObjectsAndIps(String version, String with, String unknown) {
         int upgrading = with.charAt(2) - '0';
-        String original = MetalLb.chart(folder, version, unknown.isEmpty() ? List.of() : List.of(unknown.split(" ")));
-        cluster.helm(with.charAt(0) - '0').run("install", "metallb", original, "-n", SYSTEM);
-        UsersObjects objects = UsersObjects.create(cluster);
-        MetalLb.controllerStarts(cluster);
+        String metalLb =
+                MetalLbFixture.chart(folder, version, unknown.isEmpty() ? List.of() : List.of(unknown.split(" ")));
+        cluster.helm(with.charAt(0) - '0').run("install", "metallb", metalLb, "-n", SYSTEM);
+        UserObjects objects = UserObjects.create(cluster);
+        MetalLbFixture.runControllerOnce(cluster);
 
         commands.run("chart", upgrading);
-        cluster.assertOurs();
+        cluster.assertMigrated();
         assertEquals(
                 10,
                 cluster.client()
@@ -83,10 +84,10 @@ class UpgradeFromMetalLbIT {
                 .inNamespace(SYSTEM)
                 .withName("metallb-frr-startup")
                 .get());
-        objects.assertKept();
+        objects.assertPreserved();
         if (upgrading == 4) {
             // The controller's writes can conflict only with server-side apply.
-            cluster.controllerStarts();
+            cluster.runControllerOnce();
         }
 
         commands.run("back to the chart", upgrading);
@@ -96,23 +97,23 @@ class UpgradeFromMetalLbIT {
 
         commands.run("chart", upgrading);
         cluster.helm(upgrading).run("uninstall", "metallb", "-n", SYSTEM);
-        objects.assertKept();
+        objects.assertPreserved();
     }
 
     /** Like Argo CD, applies the chart's whole output with {@code kubectl apply} under its own field manager. */
     @ParameterizedTest
     @ValueSource(strings = {"--server-side --force-conflicts", "--server-side=false"})
-    void asArgoCdAppliesItAndBack(String how) {
-        String original = rendered(MetalLb.chart(folder, "0.15.3", List.of("configurationstates")));
-        apply(original, how);
-        UsersObjects objects = UsersObjects.create(cluster);
-        MetalLb.controllerStarts(cluster);
+    void migratesAndRollsBackWithKubectlApply(String how) {
+        String metalLb = rendered(MetalLbFixture.chart(folder, "0.15.3", List.of("configurationstates")));
+        apply(metalLb, how);
+        UserObjects objects = UserObjects.create(cluster);
+        MetalLbFixture.runControllerOnce(cluster);
 
         apply(rendered(Charts.CHART), how);
-        cluster.assertOurs();
-        apply(original, how);
+        cluster.assertMigrated();
+        apply(metalLb, how);
         assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
-        objects.assertKept();
+        objects.assertPreserved();
     }
 
     @ParameterizedTest
@@ -133,43 +134,43 @@ class UpgradeFromMetalLbIT {
     private static void upgradeAndRollBack(String commit, String conversion, int version) {
         Helm helm = cluster.helm(version);
         helm.run("install", "metallb", released(commit), "-n", SYSTEM);
-        UsersObjects objects = UsersObjects.create(cluster);
+        UserObjects objects = UserObjects.create(cluster);
         assertEquals(conversion, cluster.conversion());
 
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
-        cluster.assertOurs();
+        cluster.assertMigrated();
         assertTrue(cluster.kubectl("get", "role", "metallb-speaker", "-n", SYSTEM, "-o", "yaml")
                 .contains("bgppeers"));
-        cluster.controllerStarts();
+        cluster.runControllerOnce();
         helm.run("rollback", "metallb", "-n", SYSTEM);
         assertEquals(conversion, cluster.conversion());
-        objects.assertKept();
+        objects.assertPreserved();
     }
 
     @Test
     void webhooksCanBeSwitchedOffAfterwards() {
         Helm helm = cluster.helm(4);
         helm.run("install", "metallb", Charts.CHART, "-n", SYSTEM);
-        UsersObjects.awaitKinds(cluster);
-        cluster.controllerStarts();
+        UserObjects.awaitKinds(cluster);
+        cluster.runControllerOnce();
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--set", "controller.webhookMode=disabled");
         assertEquals("None", cluster.conversion());
     }
 
     @Test
-    void whatBelongsToFrrIsLeftAlone() {
-        String definition = "bgpsessionstates.frrk8s.metallb.io";
+    void leavesFrrObjectsAlone() {
+        String crd = "bgpsessionstates.frrk8s.metallb.io";
         cluster.kubectl(
                 "create",
                 "-f",
-                ProjectFiles.get("crds/manifests/" + definition + ".yaml").toString());
-        cluster.kubectl("annotate", "crd", definition, "meta.helm.sh/release-name=frr-k8s");
+                ProjectFiles.get("crds/manifests/" + crd + ".yaml").toString());
+        cluster.kubectl("annotate", "crd", crd, "meta.helm.sh/release-name=frr-k8s");
         cluster.kubectl("create", "configmap", "bgpextras", "-n", SYSTEM);
 
         String notes = cluster.upgrade(Charts.CHART, "bgpPeers: [{name: router}]");
 
         assertFalse(
-                cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(definition));
+                cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(crd));
         for (String words :
                 List.of("NOTES:\nBGP is enabled", "bgpextras is ignored", "the value bgpPeers is ignored")) {
             assertTrue(notes.contains(words), notes);
@@ -193,7 +194,7 @@ class UpgradeFromMetalLbIT {
         try {
             String root = ProjectFiles.root().toString();
             Commands.run("git", "-C", root, "archive", "-o", archive.toString(), commit, "helm/metallb");
-        } catch (CommandException | UncheckedIOException absent) {
+        } catch (CommandException | UncheckedIOException e) {
             Assumptions.abort("this clone has no commit " + commit + "; run git fetch --unshallow");
         }
         try {

@@ -7,7 +7,7 @@ import dev.metallbj.lab.chart.Helm;
 import dev.metallbj.lab.cluster.product.Disturbance;
 import dev.metallbj.lab.cluster.product.Disturbances;
 import dev.metallbj.lab.cluster.product.Installation;
-import dev.metallbj.lab.cluster.product.StayingUsers;
+import dev.metallbj.lab.cluster.product.LongLivedClients;
 import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.ClusterRouter;
@@ -48,17 +48,17 @@ class ClusterE2eIT {
      * One second of ARP requests. Fewer than these may go unanswered while an IP moves, because two speakers and a
      * client share two cores. No HTTP request may fail.
      */
-    private static final int QUESTIONS = 100;
+    private static final int MAX_UNANSWERED_ARP_REQUESTS = 100;
 
     private Optional<Cluster> started = Optional.empty();
     private Optional<Installation> installed = Optional.empty();
-    private Optional<StayingUsers> staying = Optional.empty();
+    private Optional<LongLivedClients> clients = Optional.empty();
     private String ip = "";
     private Map<String, String> settingsBefore = Map.of();
 
     @AfterAll
     void takeDown() {
-        staying.ifPresent(StayingUsers::close);
+        clients.ifPresent(LongLivedClients::close);
         started.ifPresent(Cluster::close);
     }
 
@@ -82,8 +82,8 @@ class ClusterE2eIT {
                 address -> !cluster().client().resolve(address).isEmpty());
     }
 
-    private StayingUsers staying() {
-        return staying.orElseThrow(() -> new IllegalStateException("the users did not get a connection"));
+    private LongLivedClients clients() {
+        return clients.orElseThrow(() -> new IllegalStateException("the clients did not connect"));
     }
 
     @Test
@@ -99,7 +99,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(2)
-    void installedWithinTheUsersLimitsItAnnouncesTheFirstAddress() throws IOException {
+    void announcesTheFirstIpWithinResourceLimits() throws IOException {
         Installation installation = new Installation(cluster());
         installed = Optional.of(installation);
         installation.applyService();
@@ -107,7 +107,7 @@ class ClusterE2eIT {
         scenario().install("-f", ProjectFiles.get(Installation.LIMITED).toString());
         ip = installation.awaitAddress();
         installation.awaitAnnouncer(ip);
-        System.out.println("helm install to the first answer by ARP: " + seconds(begin));
+        System.out.println("helm install to the first ARP reply: " + seconds(begin));
         assertTrue(installation.get(ip).startsWith("node-"), "HTTP through the address");
         String tested = installation.test();
         assertTrue(tested.contains("Phase:          Succeeded"), tested);
@@ -120,19 +120,19 @@ class ClusterE2eIT {
     @Test
     @Order(3)
     void anUpgradeLosesNoRequestAndBreaksNoConnection() {
-        staying = Optional.of(StayingUsers.connect(cluster(), installation()));
+        clients = Optional.of(LongLivedClients.connect(cluster(), installation()));
         Disturbance seen = disturbances().upgrade(disturbances().announcer());
         System.out.println("helm upgrade: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
-        assertAllStay();
+        assertConnectionsSurvive();
     }
 
     @Test
     @Order(4)
     void rollingTheDaemonSetBreaksNothing() {
         assertNothingLost("rollout restart", disturbances().roll(disturbances().announcer()));
-        assertAllStay();
+        assertConnectionsSurvive();
     }
 
     @Test
@@ -140,7 +140,7 @@ class ClusterE2eIT {
     void deletingTheAnnouncingSpeakersPodBreaksNothing() {
         assertNothingLost(
                 "delete pod", disturbances().deleteSpeaker(disturbances().announcer()));
-        assertAllStay();
+        assertConnectionsSurvive();
     }
 
     /** The same steps as in {@link K3sE2eIT}. */
@@ -148,7 +148,7 @@ class ClusterE2eIT {
     @Order(6)
     void aNewServiceIsAnnouncedBeforeAndAfterASpeakerRestart() {
         scenario().announceAndRestartSpeaker();
-        assertAllStay();
+        assertConnectionsSurvive();
     }
 
     /** The speaker's process keeps running for the drain time after it has left gossip. */
@@ -160,7 +160,7 @@ class ClusterE2eIT {
         assertNothingLost(
                 "delete pod, with BGP",
                 disturbances().deleteSpeaker(disturbances().announcer()));
-        assertAllStay();
+        assertConnectionsSurvive();
         router.awaitNodes(ip, 3);
         installation().kubectl("delete", "bgppeers,bgpadvertisements", "--all", "-n", Installation.NAMESPACE);
         router.awaitNodes(ip, 0);
@@ -172,13 +172,13 @@ class ClusterE2eIT {
         Disturbance seen = disturbances().killSpeakers(disturbances().announcer());
         System.out.println("each speaker killed: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
-        assertAllStay();
+        assertConnectionsSurvive();
     }
 
     @Test
     @Order(9)
     void aDrainLosesNothing() {
-        staying().close();
+        clients().close();
         drainAndUncordon("drain", disturbances().announcer());
     }
 
@@ -198,24 +198,24 @@ class ClusterE2eIT {
     /** The Pods move between nodes, and only a node with a Pod accepts requests. */
     @Test
     @Order(11)
-    void rollingTheUsersProgramLosesNothingWithLocalTraffic() {
+    void restartingTheApplicationLosesNothingWithLocalTraffic() {
         Disturbances local =
                 new Disturbances(cluster(), installation(), installation().applyLocalService());
-        Disturbance seen = local.rollProgram();
-        System.out.println("user's program rolled, Local: " + seen);
+        Disturbance seen = local.restartApplication();
+        System.out.println("application restarted, Local: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
     }
 
     @Test
     @Order(12)
-    void aPowerCutBreaksOnlyWhatWentThroughTheNode() {
-        assertBrief(goAndComeBack("power cut", disturbances()::powerOff));
+    void aPowerFailureBreaksOnlyConnectionsThroughTheNode() {
+        assertBrief(stopAndRestartNode("power cut", disturbances()::powerOff));
     }
 
     @Test
     @Order(13)
-    void aRebootBreaksOnlyWhatWentThroughTheNode() {
-        assertBrief(goAndComeBack("reboot", disturbances()::shutDown));
+    void aRebootBreaksOnlyConnectionsThroughTheNode() {
+        assertBrief(stopAndRestartNode("reboot", disturbances()::shutDown));
     }
 
     /**
@@ -227,33 +227,33 @@ class ClusterE2eIT {
     }
 
     /** Stops the announcing node and starts it again, which must not move any IP back. */
-    private Disturbance goAndComeBack(String what, Function<ClusterNode, Disturbance> going) {
+    private Disturbance stopAndRestartNode(String what, Function<ClusterNode, Disturbance> stop) {
         ClusterNode node = disturbances().announcer();
-        try (StayingUsers users = StayingUsers.connect(cluster(), installation())) {
-            Disturbance seen = going.apply(node);
+        try (LongLivedClients connections = LongLivedClients.connect(cluster(), installation())) {
+            Disturbance seen = stop.apply(node);
             System.out.println(what + ": " + seen);
-            Map<String, ClusterNode> entries = users.entries();
+            Map<String, ClusterNode> announcers = connections.announcers();
             Disturbance back = disturbances().powerOn(node);
             System.out.println("power again: " + back);
-            assertTrue(back.arp().unanswered() < QUESTIONS, back.toString());
-            System.out.println(what + " of " + node + ": " + users);
-            assertEquals(List.of(), users.brokenElsewhere(node));
-            assertEquals(entries, users.entries(), "where the addresses are");
+            assertTrue(back.arp().unanswered() < MAX_UNANSWERED_ARP_REQUESTS, back.toString());
+            System.out.println(what + " of " + node + ": " + connections);
+            assertEquals(List.of(), connections.brokenOnOtherNodes(node));
+            assertEquals(announcers, connections.announcers(), "the announcing nodes");
             return seen;
         }
     }
 
-    private void assertAllStay() {
-        assertEquals(List.of(), staying().broken());
-        assertTrue(staying().nothingMoved(), () -> staying().entries().toString());
+    private void assertConnectionsSurvive() {
+        assertEquals(List.of(), clients().broken());
+        assertTrue(clients().noIpMoved(), () -> clients().announcers().toString());
     }
 
     @Test
     @Order(14)
-    void anUninstallationKeepsPoolsAndAddressesAndTheNextInstallationAnnouncesThemAgain() {
-        String before = installation().kept();
+    void poolsAndIpsSurviveAReinstall() {
+        String before = installation().describePreservedState();
         System.out.println("helm uninstall: " + disturbances().uninstall());
-        assertEquals(before, installation().kept());
+        assertEquals(before, installation().describePreservedState());
         System.out.println("helm install again: " + disturbances().installAgain());
         assertEquals(Optional.of(ip), installation().address());
     }
@@ -286,7 +286,8 @@ class ClusterE2eIT {
 
     private static void assertNothingLost(String what, Disturbance seen) {
         System.out.println(what + ": " + seen);
-        assertTrue(seen.lostNothing() && seen.arp().unanswered() < QUESTIONS, () -> what + ": " + seen);
+        assertTrue(
+                seen.lostNothing() && seen.arp().unanswered() < MAX_UNANSWERED_ARP_REQUESTS, () -> what + ": " + seen);
     }
 
     private static List<String> namedAfter(String id, Path folder) throws IOException {

@@ -28,18 +28,16 @@ public @interface NeedsCluster {
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            Optional<String> missing = ClusterRequirements.check().or(Condition::noImage);
+            Optional<String> missing = ClusterRequirements.check().or(Condition::checkImage);
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("a cluster can be built");
             }
             return ConditionEvaluationResult.disabled(missing.get());
         }
 
-        private static Optional<String> noImage() {
+        private static Optional<String> checkImage() {
             Path image = ProjectFiles.image();
-            return Files.exists(image)
-                    ? Optional.empty()
-                    : Optional.of("there is no " + image + "; make image makes it");
+            return Files.exists(image) ? Optional.empty() : Optional.of("there is no " + image + "; run make image");
         }
     }
 }

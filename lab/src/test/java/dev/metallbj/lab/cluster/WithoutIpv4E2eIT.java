@@ -25,7 +25,7 @@ class WithoutIpv4E2eIT {
             """;
 
     @Test
-    void itIsInstalledAndAnswersAndANodeThatDiesIsReplaced() {
+    void installsAnnouncesAndFailsOverWithIpv6Only() {
         try (Cluster cluster = Cluster.startWithoutV4(3, List.of(Installation.image()), step -> {})) {
             Installation installation = new Installation(cluster);
             installation.applyService();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of docs/guides/backup.md to back up one API server and restore to an empty one. */
 @Tag("api")
 class BackupIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String SYSTEM = "metallb-system";
     private static final List<String> KINDS = List.of(
             "ipaddresspools", "l2advertisements", "bgppeers", "bgpadvertisements", "bfdprofiles", "communities");
@@ -36,7 +36,7 @@ class BackupIT {
     Path folder = Path.of("");
 
     @Test
-    void everyKindAndEveryAddressComesBack() throws Exception {
+    void restoresEveryKindAndEveryIp() throws Exception {
         Map<String, String> specs;
         Map<String, List<String>> addresses;
         try (ApiServer old = ApiServer.builder().startOnLoopback()) {
@@ -63,13 +63,13 @@ class BackupIT {
             fresh.manifests().createNamespace(SYSTEM);
             run(fresh, script("restore"));
             assertEquals(specs, specs(fresh));
-            assertEquals(addresses, addresses(fresh), "written back before a controller runs");
+            assertEquals(addresses, addresses(fresh), "restored before a controller runs");
             try (Controller controller = controller(fresh)) {
-                assertTrue(Await.until(SOON, controller::leads));
+                assertTrue(Await.until(TIMEOUT, controller::leads));
                 fresh.manifests().applyText(SERVICE.formatted("web-0"), "shop", Map.of());
                 awaitAddresses(fresh, 4);
                 Map<String, List<String>> kept = addresses(fresh);
-                assertEquals(List.of("192.0.2.3"), kept.remove("web-0"), "the first that nobody has");
+                assertEquals(List.of("192.0.2.3"), kept.remove("web-0"), "the first free IP");
                 assertEquals(addresses, kept);
             }
         }
@@ -78,10 +78,10 @@ class BackupIT {
     /** Returns the code block that follows a marker in the guide. */
     private static String script(String part) throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/guides/backup.md"));
-        String mark = "<!-- tested: " + part + " -->\n```\n";
-        int begin = page.indexOf(mark);
-        assertTrue(begin >= 0, mark);
-        return page.substring(begin + mark.length(), page.indexOf("\n```", begin + mark.length()));
+        String marker = "<!-- tested: " + part + " -->\n```\n";
+        int begin = page.indexOf(marker);
+        assertTrue(begin >= 0, marker);
+        return page.substring(begin + marker.length(), page.indexOf("\n```", begin + marker.length()));
     }
 
     private void run(ApiServer server, String command) throws Exception {
@@ -116,7 +116,7 @@ class BackupIT {
     }
 
     private static void awaitAddresses(ApiServer server, int count) {
-        if (!Await.until(SOON, () -> addresses(server).size() == count)) {
+        if (!Await.until(TIMEOUT, () -> addresses(server).size() == count)) {
             fail("want " + count + ": " + addresses(server));
         }
     }

@@ -73,12 +73,12 @@ class CrdApiServerIT {
     }
 
     @Test
-    void everyDefinitionIsAcceptedWithoutReservation() {
+    void everyCrdIsEstablishedWithoutWarnings() {
         List<String> names = new ArrayList<>();
-        for (var definition :
+        for (var crd :
                 client.apiextensions().v1().customResourceDefinitions().list().getItems()) {
-            names.add(definition.getMetadata().getName().replace(".metallb.io", ""));
-            for (var condition : definition.getStatus().getConditions()) {
+            names.add(crd.getMetadata().getName().replace(".metallb.io", ""));
+            for (var condition : crd.getStatus().getConditions()) {
                 boolean good = List.of("Established", "NamesAccepted").contains(condition.getType());
                 assertEquals(good ? "True" : "False", condition.getStatus(), () -> names.getLast() + ": " + condition);
             }
@@ -123,7 +123,7 @@ class CrdApiServerIT {
                 "ServiceL2Status|{spec: {}}",
                 "ConfigurationState|{spec: {}}",
             })
-    void accepts(String kind, String body) {
+    void acceptsValidObjects(String kind, String body) {
         create(kind, name(), body);
     }
 
@@ -150,12 +150,12 @@ class CrdApiServerIT {
                 "L2Advertisement|{spec: {preferredNodeSelectors: [{preference: {}}]}}|weight: Required value",
                 "L2Advertisement|{spec: {preferredNodeSelectors: [{weight: 1}]}}|preference: Required value",
             })
-    void refuses(String kind, String body, String message) {
-        assertRefused(message, () -> create(kind, name(), body));
+    void rejectsInvalidObjects(String kind, String body, String message) {
+        assertRejected(message, () -> create(kind, name(), body));
     }
 
     @Test
-    void whatASpeakerAnnouncesCannotChangeItsSubject() {
+    void theNodeAndServiceOfAnL2StatusAreImmutable() {
         create("ServiceL2Status", "l2-subject", "{}");
         writeStatus(
                 "ServiceL2Status",
@@ -165,15 +165,15 @@ class CrdApiServerIT {
                 "ServiceL2Status",
                 "l2-subject",
                 "{node: n1, serviceName: web, serviceNamespace: shop, interfaces: [{name: eth1}]}");
-        assertRefused(
+        assertRejected(
                 "node cannot be changed",
                 () -> writeStatus(
                         "ServiceL2Status", "l2-subject", "{node: n2, serviceName: web, serviceNamespace: shop}"));
-        assertRefused(
+        assertRejected(
                 "serviceName cannot be changed",
                 () -> writeStatus(
                         "ServiceL2Status", "l2-subject", "{node: n1, serviceName: api, serviceNamespace: shop}"));
-        assertRefused(
+        assertRejected(
                 "serviceNamespace cannot be changed",
                 () -> writeStatus(
                         "ServiceL2Status", "l2-subject", "{node: n1, serviceName: web, serviceNamespace: x}"));
@@ -190,14 +190,14 @@ class CrdApiServerIT {
                 "{conditions: [{type: '-', status: 'True', reason: R, message: '', lastTransitionTime: '2026-01-02T03:04:05Z'}]}|type in body should match",
                 "{conditions: [{type: A, status: 'True', reason: R, lastTransitionTime: '2026-01-02T03:04:05Z'}]}|message: Required value",
             })
-    void refusesAStatusOutOfBounds(String status, String message) {
+    void rejectsAnInvalidStatus(String status, String message) {
         String name = name();
         create("ConfigurationState", name, "{}");
-        assertRefused(message, () -> writeStatus("ConfigurationState", name, status));
+        assertRejected(message, () -> writeStatus("ConfigurationState", name, status));
     }
 
     @Test
-    void ourClassesReadAndWriteThroughTheClient() {
+    void typedClassesRoundTripThroughTheClient() {
         create("IPAddressPool", "typed", "{spec: {addresses: [198.51.100.0/30], avoidBuggyIPs: true}}");
         var pools = client.resources(IPAddressPool.class).inNamespace(NAMESPACE);
         IPAddressPool read = pools.withName("typed").require();
@@ -256,7 +256,7 @@ class CrdApiServerIT {
                 "v1beta1 BFDProfile",
                 "v1beta1 ServiceBGPStatus"
             })
-    void kindsOfBgpKeepUnknownFields(String versionAndKind) {
+    void bgpKindsPreserveUnknownFields(String versionAndKind) {
         String[] parts = versionAndKind.split(" ");
         String body = "{spec: {myASN: 64500, peerAddress: 192.0.2.1, deep: {list: [{a: 1}, b]}}}";
         GenericKubernetesResource stored = create(parts[0], parts[1], name(), body);
@@ -277,11 +277,11 @@ class CrdApiServerIT {
     v1beta1 | BFDProfile       | {detectMultiplier: 1}            | spec.detectMultiplier
     v1beta1 | BGPAdvertisement | {aggregationLength: 24, serviceSelectors: [{}]} | serviceSelectors need
     """)
-    void theSchemasOfBgpRefuse(String version, String kind, String spec, String words) {
-        String refusal = assertThrows(
+    void bgpSchemasRejectInvalidValues(String version, String kind, String spec, String words) {
+        String rejection = assertThrows(
                         KubernetesClientException.class, () -> create(version, kind, name(), "{spec: " + spec + "}"))
                 .toString();
-        assertTrue(refusal.contains(words), refusal);
+        assertTrue(rejection.contains(words), rejection);
     }
 
     @Test
@@ -292,30 +292,30 @@ class CrdApiServerIT {
                 "graceful",
                 "{spec: {myASN: 4294967295, connectTime: 1m, enableGracefulRestart: true}}");
         var peer = resources("v1beta2", "BGPPeer").withName("graceful");
-        String refusal = assertThrows(
+        String rejection = assertThrows(
                         KubernetesClientException.class,
                         () -> peer.patch(PatchContext.of(PatchType.JSON_MERGE), "spec: {enableGracefulRestart: false}"))
                 .toString();
-        assertTrue(refusal.contains("cannot be changed"), refusal);
+        assertTrue(rejection.contains("cannot be changed"), rejection);
     }
 
     /** The CRD is first reset to its released form, which had no schema. */
     @Test
-    void aPeerStoredWithoutASchemaStaysWholeAndIsNamed() {
-        var definition = client.apiextensions().v1().customResourceDefinitions().withName("bgppeers.metallb.io");
-        var versions = definition.require().getSpec().getVersions();
-        definition.patch(PatchContext.of(PatchType.JSON), """
+    void aPeerStoredWithoutASchemaIsPreservedAndReported() {
+        var crd = client.apiextensions().v1().customResourceDefinitions().withName("bgppeers.metallb.io");
+        var versions = crd.require().getSpec().getVersions();
+        crd.patch(PatchContext.of(PatchType.JSON), """
     [{"op": "replace", "path": "/spec/versions/1/schema/openAPIV3Schema",
       "value": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}]""");
-        awaitPeersChecked(false);
+        awaitPeerValidation(false);
         GenericKubernetesResource stored = create("v1beta2", "BGPPeer", "unchecked", """
     {beside: 1, spec: {myASN: "64500", peerAddress: {v4: 192.0.2.1}, peerPort: [{a: 1}], nodeSelectors: {rack: a},
      passwordSecret: {name: a, key: b}, disableMP: 0, dualStackAddressFamily: "no", weight: 0.5}}""");
         create("v1beta2", "BGPPeer", "right", "{spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.7}}");
-        definition.patch(
+        crd.patch(
                 PatchContext.of(PatchType.JSON_MERGE),
                 client.getKubernetesSerialization().asJson(Map.of("spec", Map.of("versions", versions))));
-        awaitPeersChecked(true);
+        awaitPeerValidation(true);
 
         var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
         assertEquals(stored.getAdditionalProperties(), unchecked.require().getAdditionalProperties());
@@ -340,13 +340,13 @@ class CrdApiServerIT {
     }
 
     /** A CRD change takes effect after a short delay. */
-    private static void awaitPeersChecked(boolean checked) {
+    private static void awaitPeerValidation(boolean checked) {
         assertTrue(Await.until(Duration.ofSeconds(20), () -> {
             try {
                 create("v1beta2", "BGPPeer", name(), "{spec: {myASN: text}}");
                 return !checked;
-            } catch (KubernetesClientException refused) {
-                return checked && refused.getCode() == 422;
+            } catch (KubernetesClientException e) {
+                return checked && e.getCode() == 422;
             }
         }));
     }
@@ -391,7 +391,7 @@ class CrdApiServerIT {
     }
 
     @Test
-    void aRowShowsWhatThePoolSays() throws Exception {
+    void aTableRowShowsThePoolsSpecAndStatus() throws Exception {
         create("IPAddressPool", "row", "{spec: {addresses: [192.0.2.0/30, 2001:db8::/127]}}");
         writeStatus(
                 "IPAddressPool",
@@ -447,26 +447,26 @@ class CrdApiServerIT {
         return client.genericKubernetesResources("metallb.io/" + version, kind).inNamespace(NAMESPACE);
     }
 
-    private static void assertRefused(String message, Runnable attempt) {
-        KubernetesClientException refusal = assertThrows(KubernetesClientException.class, attempt::run);
-        assertEquals(INVALID, refusal.getCode(), refusal::getMessage);
-        assertTrue(String.valueOf(refusal.getMessage()).contains(message), refusal::getMessage);
+    private static void assertRejected(String message, Runnable attempt) {
+        KubernetesClientException rejection = assertThrows(KubernetesClientException.class, attempt::run);
+        assertEquals(INVALID, rejection.getCode(), rejection::getMessage);
+        assertTrue(String.valueOf(rejection.getMessage()).contains(message), rejection::getMessage);
     }
 
     private static JsonNode table(String plural) throws Exception {
         // Shortly after its CRD is created, a kind is served but responds to every list with 429.
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        HttpResponse<String> response = askTable(plural);
+        HttpResponse<String> response = requestTable(plural);
         while (response.code() == TOO_MANY_REQUESTS && System.nanoTime() - end < 0) {
             Thread.sleep(100);
-            response = askTable(plural);
+            response = requestTable(plural);
         }
         assertEquals(200, response.code(), response.body());
         return new ObjectMapper().readTree(response.body());
     }
 
     /** Requests the table format, as {@code kubectl get} does. */
-    private static HttpResponse<String> askTable(String plural) throws Exception {
+    private static HttpResponse<String> requestTable(String plural) throws Exception {
         URI uri = URI.create(client.getMasterUrl() + "apis/metallb.io/v1beta1/namespaces/" + NAMESPACE + "/" + plural);
         HttpClient http = client.getHttpClient();
         return http.sendAsync(

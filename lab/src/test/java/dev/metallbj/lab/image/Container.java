@@ -31,8 +31,8 @@ import java.util.function.Predicate;
  */
 final class Container implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration READY_LIMIT = Duration.ofSeconds(90);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final String id;
     private final Path state;
@@ -121,7 +121,7 @@ final class Container implements AutoCloseable {
      * @throws IllegalStateException if it exits or the wait times out; the message includes the end of its log
      */
     void awaitReady() {
-        if (!Await.until(READY_LIMIT, () -> !child.isAlive() || isReady()) || !child.isAlive()) {
+        if (!Await.until(READY_TIMEOUT, () -> !child.isAlive() || isReady()) || !child.isAlive()) {
             throw new IllegalStateException(child + " is not ready:\n" + child.logTail(20));
         }
     }
@@ -162,7 +162,7 @@ final class Container implements AutoCloseable {
      * @throws IllegalStateException if the container exits or the wait times out; the message includes the log
      */
     LogLine awaitLog(Predicate<LogLine> condition) {
-        Await.until(READY_LIMIT, () -> !child.isAlive() || find(condition).isPresent());
+        Await.until(READY_TIMEOUT, () -> !child.isAlive() || find(condition).isPresent());
         return find(condition)
                 .orElseThrow(() ->
                         new IllegalStateException(child + " did not log the expected line:\n" + child.logTail(30)));
@@ -174,7 +174,7 @@ final class Container implements AutoCloseable {
 
     /** Sends SIGTERM, as the kubelet does, and returns the exit code. */
     int stop() {
-        return child.stop(STOP_LIMIT);
+        return child.stop(STOP_TIMEOUT);
     }
 
     @Override

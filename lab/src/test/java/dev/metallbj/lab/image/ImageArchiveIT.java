@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that the OCI archives and their SBOMs contain what docs/development/image.md describes. */
 @NeedsImage
 class ImageArchiveIT {
-    private static final long COMPRESSED_LIMIT = 80_000_000;
-    private static final long RUNTIME_LIMIT = 55_000_000;
+    private static final long MAX_COMPRESSED_BYTES = 80_000_000;
+    private static final long MAX_RUNTIME_BYTES = 55_000_000;
 
     /** The modules of image/modules.txt and their dependencies. */
     private static final List<String> MODULES = List.of(
@@ -89,12 +89,12 @@ class ImageArchiveIT {
 
     private static void assertSize(UnpackedImage image, Path runtime) throws IOException {
         long compressed = image.layers().stream().mapToLong(Long::longValue).sum();
-        assertTrue(compressed <= COMPRESSED_LIMIT, "the compressed layers have " + compressed + " bytes");
+        assertTrue(compressed <= MAX_COMPRESSED_BYTES, "the compressed layers have " + compressed + " bytes");
         try (Stream<Path> files = Files.walk(runtime)) {
             long size = files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
                     .sum();
-            assertTrue(size <= RUNTIME_LIMIT, "the runtime has " + size + " bytes");
+            assertTrue(size <= MAX_RUNTIME_BYTES, "the runtime has " + size + " bytes");
         }
     }
 

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that both components of the image work with only the privileges that the chart grants. */
 @NeedsImage
 class ImageE2eIT {
-    private static final int NOBODY = 65534;
-    private static final String NET_RAW_ALONE = "0000000000002000";
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int NOBODY_UID = 65534;
+    private static final String ONLY_NET_RAW = "0000000000002000";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SECRET_KEY_PATH = "METALLB_ML_SECRET_KEY_PATH";
 
     private static final String OBJECTS = """
@@ -49,7 +49,7 @@ class ImageE2eIT {
     Path folder = Path.of("");
 
     @Test
-    void anAddressIsGivenAndAnswered() throws IOException {
+    void assignsAndAnnouncesAnIpWithMinimalPrivileges() throws IOException {
         UnpackedImage image = UnpackedImage.unpack(ProjectFiles.image(), folder);
 
         try (Lab lab =
@@ -65,22 +65,23 @@ class ImageE2eIT {
                 controller.awaitReady();
                 speaker.awaitReady();
 
-                assertTrue(Await.until(LIMIT, () -> !addresses(lab).isEmpty()), "no address");
+                assertTrue(Await.until(TIMEOUT, () -> !addresses(lab).isEmpty()), "no address");
                 String ip = addresses(lab).getFirst();
-                assertTrue(Await.until(LIMIT, () -> !lab.client().arp(ip).isEmpty()), "no answer for " + ip);
+                assertTrue(Await.until(TIMEOUT, () -> !lab.client().arp(ip).isEmpty()), "no ARP reply for " + ip);
 
                 assertEquals("0000000000000000", controller.status("CapEff"));
-                assertEquals(Integer.toString(NOBODY), controller.status("Uid").split("\t")[0]);
-                assertEquals(NET_RAW_ALONE, speaker.status("CapEff"));
-                usesItsCache(controller);
-                usesItsCache(speaker);
+                assertEquals(
+                        Integer.toString(NOBODY_UID), controller.status("Uid").split("\t")[0]);
+                assertEquals(ONLY_NET_RAW, speaker.status("CapEff"));
+                assertUsesAotCache(controller);
+                assertUsesAotCache(speaker);
                 assertEquals(0, controller.stop());
                 assertEquals(0, speaker.stop());
             }
         }
     }
 
-    private static void usesItsCache(Container container) {
+    private static void assertUsesAotCache(Container container) {
         List<LogLine> log = container.log();
         LogLine jvm = log.stream()
                 .filter(line -> line.event().equals("jvm"))
@@ -89,14 +90,14 @@ class ImageE2eIT {
         assertTrue(jvm.json().get("aotCache").asBoolean(), jvm::text);
         assertTrue(
                 log.stream().allMatch(line -> line.json().isObject()),
-                () -> "what the JVM says itself is no JSON: " + log);
+                () -> "the log has lines that are not JSON: " + log);
     }
 
     private Container.Spec controller(Lab lab) throws IOException {
         Path files = files(lab, "controller");
         return new Container.Spec(
                 "controller",
-                NOBODY,
+                NOBODY_UID,
                 List.of(),
                 List.of("/controller", "--webhook-mode=disabled"),
                 Map.of(

@@ -30,23 +30,23 @@ import org.junit.jupiter.api.extension.ExtensionContext;
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             Optional<String> missing =
-                    Requirements.check().or(Condition::noImage).or(Condition::noRunc);
+                    Requirements.check().or(Condition::checkImage).or(Condition::checkRunc);
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("the image can be started");
             }
             return ConditionEvaluationResult.disabled(missing.get());
         }
 
-        private static Optional<String> noImage() {
+        private static Optional<String> checkImage() {
             return Files.exists(ProjectFiles.image())
                     ? Optional.empty()
-                    : Optional.of("there is no " + ProjectFiles.image() + "; make image makes it");
+                    : Optional.of("there is no " + ProjectFiles.image() + "; run make image");
         }
 
-        private static Optional<String> noRunc() {
+        private static Optional<String> checkRunc() {
             return Commands.find("runc").isPresent()
                     ? Optional.empty()
-                    : Optional.of("program runc is missing; Debian: apt-get install runc");
+                    : Optional.of("the command runc is missing; Debian: apt-get install runc");
         }
     }
 }

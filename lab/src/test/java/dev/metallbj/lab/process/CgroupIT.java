@@ -47,7 +47,7 @@ class CgroupIT {
     }
 
     @Test
-    void aProcessWithinLimitsIsHeldBackAndMeasured() {
+    void aCpuLimitThrottlesTheProcess() {
         Cgroup cgroup = Cgroup.create(run, "cpu", 100, 64 << 20);
         long begin = System.nanoTime();
         Child child = new Processes(run)
@@ -88,7 +88,7 @@ class CgroupIT {
     }
 
     @Test
-    void itIsGoneWithItsRun() {
+    void theCgroupIsRemovedWithItsRun() {
         Cgroup cgroup = Cgroup.create(run, "gone", 100, 64 << 20);
         Path folder = cgroup.processFiles().getFirst().getParent();
         new Processes(run)

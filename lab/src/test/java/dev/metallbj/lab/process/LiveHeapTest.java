@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LiveHeapTest {
     @Test
-    void gapsAreNoObjects() {
+    void parsesAHistogramAndIgnoresFillers() {
         LiveHeap heap = LiveHeap.parse("""
                 4711:
                  num     #instances         #bytes  class name (module)

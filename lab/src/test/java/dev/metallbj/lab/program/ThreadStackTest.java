@@ -30,7 +30,7 @@ class ThreadStackTest {
 
     @ParameterizedTest
     @CsvSource({"/proc/self/smaps", "/nowhere"})
-    void thisMachinesAndUnknownPagesNeedTheUsual(String mappings) {
+    void thisMachineAndAnUnknownPageSizeUseTheDefaultStack(String mappings) {
         assertEquals("256k", stackBy(Path.of(mappings)));
     }
 
@@ -39,7 +39,7 @@ class ThreadStackTest {
         "ld-linux-x86-64.so.2, -XX:StackShadowPages=10 -XX:+UnlockExperimentalVMOptions -XX:CodeCacheSegmentSize=32",
         "ld-linux-aarch64.so.1, ''"
     })
-    void onlyOneProcessorGetsFlagsOfItsOwn(String loader, String flag) throws IOException {
+    void onlyX86GetsArchitectureFlags(String loader, String flag) throws IOException {
         Path mappings = Files.writeString(folder.resolve("maps"), """
                         aaaad0000000-aaaad0010000 r-xp 00000000 fe:00 4242      /usr/bin/dash
                         ffff80000000-ffff80020000 r-xp 00000000 fe:00 4243      /usr/lib/%s

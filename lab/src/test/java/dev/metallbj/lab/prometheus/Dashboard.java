@@ -28,7 +28,7 @@ final class Dashboard {
                     String name = panel.path("title").asText() + " "
                             + target.path("refId").asText() + " (panel "
                             + panel.path("id").asInt() + ")";
-                    queries.put(name, allOf(target.path("expr").asText()));
+                    queries.put(name, substituteVariables(target.path("expr").asText()));
                 }
             }
             return queries;
@@ -37,7 +37,7 @@ final class Dashboard {
         }
     }
 
-    private static String allOf(String expression) {
+    private static String substituteVariables(String expression) {
         return expression
                 .replace("$__rate_interval", "1m")
                 .replace("$__range", "5m")

@@ -22,7 +22,7 @@ class DashboardIT {
     Path folder = Path.of("");
 
     @Test
-    void theChartCarriesItAsItIs() throws IOException {
+    void theChartIncludesTheDashboardUnchanged() throws IOException {
         assertEquals(0, dashboards("grafana.dashboard.enabled=false").size());
         JsonNode map = dashboards("grafana.dashboard.enabled=true", "grafana.dashboard.annotations.folder=Network")
                 .getFirst();
@@ -40,14 +40,14 @@ class DashboardIT {
     }
 
     @Test
-    void panelsAreDistinctInsideTheGridAndAskTheChosenSource() throws IOException {
+    void panelsAreUniqueFitTheGridAndUseTheDatasourceVariable() throws IOException {
         Set<Integer> ids = new HashSet<>();
         Set<String> places = new HashSet<>();
         for (JsonNode panel : file().path("panels")) {
             JsonNode at = panel.path("gridPos");
-            assertTrue(ids.add(panel.path("id").asInt()), "an id twice: " + panel.path("title"));
-            assertTrue(places.add(at.path("x") + "," + at.path("y")), "a place twice: " + panel.path("title"));
-            assertTrue(at.path("x").asInt() + at.path("w").asInt() <= 24, "outside: " + panel.path("title"));
+            assertTrue(ids.add(panel.path("id").asInt()), "duplicate ID: " + panel.path("title"));
+            assertTrue(places.add(at.path("x") + "," + at.path("y")), "duplicate position: " + panel.path("title"));
+            assertTrue(at.path("x").asInt() + at.path("w").asInt() <= 24, "outside the grid: " + panel.path("title"));
             for (JsonNode target : panel.path("targets")) {
                 assertEquals("${datasource}", target.at("/datasource/uid").asText());
             }

@@ -26,7 +26,7 @@ class MetricsPageTest {
     private final List<String> declared = new ArrayList<>();
 
     @Test
-    void everyDeclarationIsOnThePageAndEveryLineOfThePageIsDeclared() throws IOException {
+    void thePageListsExactlyTheDeclaredMetrics() throws IOException {
         for (String module : List.of("runtime", "controller", "speaker")) {
             try (Stream<Path> files = Files.walk(ProjectFiles.get(module + "/src/main/java"))) {
                 for (Path file :

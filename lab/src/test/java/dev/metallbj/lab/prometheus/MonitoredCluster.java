@@ -36,7 +36,7 @@ final class MonitoredCluster {
     }
 
     /** Applies the RBAC manifest of docs/guides/monitoring.md that lets Prometheus scrape over HTTPS. */
-    void applyDocumentedRights() throws IOException {
+    void applyDocumentedRbac() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/guides/monitoring.md"));
         int at = page.indexOf("nonResourceURLs");
         int begin = page.lastIndexOf("```yaml\n", at) + "```yaml\n".length();
@@ -57,7 +57,7 @@ final class MonitoredCluster {
     }
 
     /** Creates the controller's Pod with the chart's labels and annotations, and its endpoint. */
-    void controllerPod(RenderedChart chart) {
+    void createControllerPod(RenderedChart chart) {
         lab.kubernetes()
                 .pods()
                 .inNamespace(OPERATOR)
@@ -94,7 +94,7 @@ final class MonitoredCluster {
     }
 
     /** Makes a speaker the only endpoint of its metrics Service. */
-    void speakerEndpoint(Node node) {
+    void setSpeakerEndpoint(Node node) {
         endpoints("metallb-speaker-monitor-service", node.host().addresses().v4(), node.speakerPod());
     }
 

@@ -45,13 +45,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PrometheusIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String OPERATOR = "metallb-system";
     private static final String V4 = "192.0.2.1";
     private static final String V6 = "2001:db8:100::1";
 
     /** The metrics that dashboards and alerts rely on (behaviour 9). */
-    private static final Set<String> SPECIFIED = Set.of(
+    private static final Set<String> REQUIRED_METRICS = Set.of(
             "metallb_allocator_addresses_total",
             "metallb_allocator_addresses_in_use_total",
             "metallb_allocator_addresses_in_use",
@@ -100,7 +100,7 @@ class PrometheusIT {
               ports: [{name: dns, port: 53, protocol: UDP}]
             """;
 
-    private static final String OF_A_USER = """
+    private static final String USER_SERVICE_MONITOR = """
             kind: ServiceMonitor
             metadata: {name: metallb, namespace: metallb-system}
             spec:
@@ -135,9 +135,9 @@ class PrometheusIT {
         announceByBgp();
         startPrometheus(first, second);
         for (Program program : List.of(controller, plain, secure)) {
-            program.awaitReady(PATIENCE);
+            program.awaitReady(TIMEOUT);
         }
-        assertTrue(Await.until(PATIENCE, prometheus::isReady), () -> "not ready: " + prometheus.log());
+        assertTrue(Await.until(TIMEOUT, prometheus::isReady), () -> "not ready: " + prometheus.log());
     }
 
     /** Adds BGP to layer 2, so that the panels and alerts see an IP that both nodes announce. */
@@ -173,11 +173,11 @@ class PrometheusIT {
         cluster = new MonitoredCluster(lab);
         token = cluster.serviceAccountToken("prometheus");
         cluster.applyServices(chart);
-        cluster.applyDocumentedRights();
-        cluster.controllerPod(chart);
+        cluster.applyDocumentedRbac();
+        cluster.createControllerPod(chart);
         cluster.speakerPod(first, chart);
         cluster.speakerPod(second, withCertificate);
-        cluster.speakerEndpoint(first);
+        cluster.setSpeakerEndpoint(first);
 
         Path folder = Files.createDirectory(lab.run().folder().resolve("prometheus"));
         Path alerts = Files.writeString(
@@ -187,7 +187,7 @@ class PrometheusIT {
         ScrapeConfiguration configuration = new ScrapeConfiguration(
                         Files.writeString(folder.resolve("token"), token), folder)
                 .byAnnotations()
-                .byServiceMonitor(RenderedChart.YAML.readTree(OF_A_USER), "user");
+                .byServiceMonitor(RenderedChart.YAML.readTree(USER_SERVICE_MONITOR), "user");
         for (JsonNode monitor : chart.of("ServiceMonitor")) {
             configuration.byServiceMonitor(monitor, monitor.at("/metadata/name").asText());
         }
@@ -197,7 +197,7 @@ class PrometheusIT {
 
     @Test
     @Order(1)
-    void bothProgramsAreFoundAndScrapedEachWay() {
+    void everyDiscoveryMethodScrapesBothComponents() {
         String node = lab.nodes().getFirst().speakerPod();
         String other = lab.nodes().getLast().speakerPod();
         Set<String> wanted = new TreeSet<>(List.of(
@@ -208,7 +208,7 @@ class PrometheusIT {
                 "metallb-speaker-monitor " + node + " http up",
                 "user controller http up",
                 "user " + node + " http up"));
-        Await.until(PATIENCE, () -> targets().equals(wanted));
+        Await.until(TIMEOUT, () -> targets().equals(wanted));
         assertEquals(wanted, targets(), () -> prometheus.targets() + prometheus.log());
         // A ServiceMonitor with jobLabel takes the job name from that label of the Service.
         assertEquals(
@@ -231,12 +231,12 @@ class PrometheusIT {
 
     @Test
     @Order(2)
-    void overHttpsEveryRefusalSaysWhatWouldBeRight() throws IOException {
+    void deniedHttpsScrapesSuggestAFix() throws IOException {
         SecureScrape scrape = new SecureScrape(lab.nodes().getLast());
-        assertRefused(401, "send the header \"Authorization: Bearer TOKEN\"", scrape.with(Optional.empty()));
-        assertRefused(401, "rejected this token", scrape.with(Optional.of("made-up")));
+        assertDenied(401, "send the header \"Authorization: Bearer TOKEN\"", scrape.with(Optional.empty()));
+        assertDenied(401, "rejected this token", scrape.with(Optional.of("made-up")));
         String guest = cluster.serviceAccountToken("guest");
-        assertRefused(
+        assertDenied(
                 403,
                 "\"system:serviceaccount:monitoring:guest\" is not allowed to get /metrics: bind the user to a ClusterRole",
                 scrape.with(Optional.of(guest)));
@@ -245,22 +245,22 @@ class PrometheusIT {
         assertTrue(allowed.body().contains("metallb_build_info{component=\"speaker\""), allowed.body());
     }
 
-    private static void assertRefused(int status, String words, SecureScrape.Reply reply) {
+    private static void assertDenied(int status, String words, SecureScrape.Reply reply) {
         assertEquals(status, reply.status(), reply.body());
         assertTrue(reply.body().contains(words), reply.body());
     }
 
     @Test
     @Order(3)
-    void aConflictIsSeenAsAnAlertAndEveryPanelHasSeries() {
+    void aConflictFiresAnAlertAndEveryPanelHasSeries() {
         for (String ip : List.of(V4, V6)) {
             assertTrue(
                     Await.until(
-                            PATIENCE,
+                            TIMEOUT,
                             () -> !lab.client()
                                     .resolve(ip, Duration.ofMillis(200))
                                     .isEmpty()),
-                    ip + " is answered for");
+                    ip + " is announced");
         }
         lab.client().resolve("192.0.2.200", Duration.ofMillis(50)); // in the pool, but unassigned
         byte[] claim = ClaimForm.GRATUITOUS_REPLY.frame(
@@ -270,7 +270,7 @@ class PrometheusIT {
         // Repeat the claim, as a conflicting host would, because newly started speakers use the old rule set and ignore
         // it.
         assertTrue(
-                Await.until(PATIENCE, () -> {
+                Await.until(TIMEOUT, () -> {
                     lab.client().inject(claim);
                     return states("MetalLBAddressConflict").equals(List.of("firing"));
                 }),
@@ -281,13 +281,13 @@ class PrometheusIT {
                         .filter(rule -> !rule.path("health").asText().equals("ok"))
                         .toList());
         Map<String, String> queries = Dashboard.queries();
-        Await.until(PATIENCE, () -> withoutAnswer(queries).isEmpty());
-        assertEquals(List.of(), withoutAnswer(queries), "panels without series");
+        Await.until(TIMEOUT, () -> emptyPanels(queries).isEmpty());
+        assertEquals(List.of(), emptyPanels(queries), "panels without series");
         queries.forEach((panel, query) -> {
             if (panel.startsWith("Unannounced IPs") || panel.startsWith("BGP sessions down")) {
                 assertTrue(
                         Await.until(
-                                PATIENCE,
+                                TIMEOUT,
                                 () -> !prometheus.query("(" + query + ") == 0").isEmpty()),
                         () -> panel + ": " + prometheus.query(query));
             }
@@ -301,7 +301,7 @@ class PrometheusIT {
                 .toList();
     }
 
-    private List<String> withoutAnswer(Map<String, String> queries) {
+    private List<String> emptyPanels(Map<String, String> queries) {
         List<String> without = new ArrayList<>();
         queries.forEach((panel, query) -> {
             if (prometheus.query(query).isEmpty()) {
@@ -313,27 +313,27 @@ class PrometheusIT {
 
     @Test
     @Order(4)
-    void everySeriesOfTheSpecificationIsThereAndHasAPanelAndNoQueryNamesAnother() {
+    void requiredMetricsHavePanelsAndQueriesUseOnlyScrapedMetrics() {
         Set<String> shown = prometheus.names();
-        Set<String> missing = new TreeSet<>(SPECIFIED);
+        Set<String> missing = new TreeSet<>(REQUIRED_METRICS);
         missing.removeAll(shown);
         assertEquals(Set.of(), missing, "not scraped");
-        Set<String> asked = new TreeSet<>();
-        Dashboard.queries().values().forEach(query -> asked.addAll(Dashboard.series(query)));
-        Set<String> withoutPanel = new TreeSet<>(SPECIFIED);
-        withoutPanel.removeAll(asked);
+        Set<String> queried = new TreeSet<>();
+        Dashboard.queries().values().forEach(query -> queried.addAll(Dashboard.series(query)));
+        Set<String> withoutPanel = new TreeSet<>(REQUIRED_METRICS);
+        withoutPanel.removeAll(queried);
         assertEquals(Set.of(), withoutPanel, "without a panel");
         prometheus
                 .rules()
-                .forEach(
-                        rule -> asked.addAll(Dashboard.series(rule.path("query").asText())));
-        asked.removeAll(shown);
-        assertEquals(Set.of(), asked, "asked for by a panel or an alert, and in no scrape");
+                .forEach(rule ->
+                        queried.addAll(Dashboard.series(rule.path("query").asText())));
+        queried.removeAll(shown);
+        assertEquals(Set.of(), queried, "queried by a panel or an alert, but not scraped");
     }
 
     @Test
     @Order(5)
-    void thePageOfAllSeriesSaysWhatTheProgramsSay() throws IOException {
+    void theMetricsReferenceMatchesTheScrapes() throws IOException {
         MetricsPage page = MetricsPage.read();
         String both =
                 new SecureScrape(lab.nodes().getLast()).with(Optional.of(token)).body();
@@ -345,6 +345,6 @@ class PrometheusIT {
         seen.addAll(MetricsPage.families(controller.metrics().text()).keySet());
         Set<String> process = new TreeSet<>(page.rows().keySet());
         process.removeIf(name -> name.startsWith("metallb_") || seen.contains(name));
-        assertEquals(Set.of(), process, "on the page, and in no scrape");
+        assertEquals(Set.of(), process, "documented, but not scraped");
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsLab
 class PrometheusOverHttpsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final String CONFIGURATION = """
             global: {scrape_interval: 1s, scrape_timeout: 1s}
@@ -36,27 +36,27 @@ class PrometheusOverHttpsIT {
             """;
 
     @Test
-    void whoMayGetMetricsGetsThem() throws IOException {
+    void onlyAuthorizedClientsCanScrape() throws IOException {
         if (Commands.find("prometheus").isEmpty()) {
             Assumptions.abort("the command prometheus is missing; install Prometheus");
         }
         try (Lab lab =
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
             Node node = lab.nodes().getFirst();
-            lab.startController("--metrics-secure").awaitReady(PATIENCE);
+            lab.startController("--metrics-secure").awaitReady(TIMEOUT);
             // Simulate an optional Secret that is mounted but does not exist yet.
             Path empty = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
             lab.startSpeaker(node, "--metrics-secure", "--metrics-cert-dir=" + empty)
-                    .awaitReady(PATIENCE);
+                    .awaitReady(TIMEOUT);
 
             PrometheusServer prometheus = startPrometheus(lab, node);
-            assertTrue(Await.until(PATIENCE, prometheus::isReady), () -> "not ready: " + prometheus.log());
+            assertTrue(Await.until(TIMEOUT, prometheus::isReady), () -> "not ready: " + prometheus.log());
             Set<String> wanted = new TreeSet<>(Set.of(
                     "allowed up ",
                     "none down server returned HTTP status 401 Unauthorized",
                     "wrong down server returned HTTP status 401 Unauthorized",
                     "guest down server returned HTTP status 403 Forbidden"));
-            Await.until(PATIENCE, () -> targets(prometheus).equals(wanted));
+            Await.until(TIMEOUT, () -> targets(prometheus).equals(wanted));
             assertEquals(wanted, targets(prometheus), () -> prometheus.targets() + prometheus.log());
             assertEquals(
                     Set.of("controller", "speaker"),
@@ -72,7 +72,7 @@ class PrometheusOverHttpsIT {
                 "allowed", cluster.serviceAccountToken("prometheus"),
                 "guest", cluster.serviceAccountToken("guest"),
                 "wrong", "made-up");
-        cluster.applyDocumentedRights();
+        cluster.applyDocumentedRbac();
         Path folder = Files.createDirectory(lab.run().folder().resolve("prometheus"));
         StringBuilder text = new StringBuilder(CONFIGURATION);
         for (String job : List.of("allowed", "guest", "wrong", "none")) {

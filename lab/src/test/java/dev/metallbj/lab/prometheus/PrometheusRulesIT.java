@@ -23,20 +23,20 @@ class PrometheusRulesIT {
     Path folder = Path.of("");
 
     @BeforeEach
-    void promtool() {
+    void requirePromtool() {
         if (Commands.find("promtool").isEmpty()) {
             Assumptions.abort("the command promtool is missing; install Prometheus");
         }
     }
 
     @Test
-    void theFileOfTheChartPasses() throws IOException {
+    void theChartsRuleFilePassesPromtool() throws IOException {
         Files.copy(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml"), folder.resolve("rules.yaml"));
         check();
     }
 
     @Test
-    void whatTheChartRendersPassesWithAllValuesLeftAlone() throws IOException {
+    void theDefaultRenderedRulesPassPromtool() throws IOException {
         JsonNode rule = rendered().getFirst();
         assertEquals(names(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml")), names(rule.path("spec")));
         Files.writeString(folder.resolve("rules.yaml"), RenderedChart.yaml(rule.path("spec")));
@@ -70,7 +70,7 @@ class PrometheusRulesIT {
     }
 
     @Test
-    void thereIsNoneUnlessAskedFor() {
+    void rendersNoRulesByDefault() {
         assertEquals(List.of(), RenderedChart.with(folder).of("PrometheusRule"));
     }
 
@@ -94,7 +94,7 @@ class PrometheusRulesIT {
         Path cases = folder.resolve("rules-test.yaml");
         Files.copy(ProjectFiles.get("lab/src/test/resources/prometheus/rules-test.yaml"), cases);
         Commands.run("promtool", "check", "rules", folder.resolve("rules.yaml").toString());
-        String said = Commands.run("promtool", "test", "rules", cases.toString());
-        assertTrue(said.contains("SUCCESS"), said);
+        String output = Commands.run("promtool", "test", "rules", cases.toString());
+        assertTrue(output.contains("SUCCESS"), output);
     }
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 /** Runs Prometheus on a lab's control plane host until the lab ends. */
 final class PrometheusServer {
     private static final int PORT = 9090;
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(5);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Namespace namespace;
@@ -53,10 +53,10 @@ final class PrometheusServer {
     /** Returns whether Prometheus is ready. Until then, the other requests fail. */
     boolean isReady() {
         try {
-            return Http.get(namespace, "http://127.0.0.1:" + PORT + "/-/ready", LIMIT, Map.of())
+            return Http.get(namespace, "http://127.0.0.1:" + PORT + "/-/ready", HTTP_TIMEOUT, Map.of())
                             .status()
                     == 200;
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -91,7 +91,7 @@ final class PrometheusServer {
 
     private JsonNode get(String path) {
         try {
-            Http.Reply reply = Http.get(namespace, "http://127.0.0.1:" + PORT + path, LIMIT, Map.of());
+            Http.Reply reply = Http.get(namespace, "http://127.0.0.1:" + PORT + path, HTTP_TIMEOUT, Map.of());
             if (reply.status() != 200) {
                 throw new AssertionError(path + ": " + reply.status() + " " + reply.body());
             }

@@ -16,7 +16,7 @@ import javax.net.ssl.X509TrustManager;
 
 /** Scrapes metrics over HTTPS from the node itself, without verifying the certificate, like {@code curl -k}. */
 final class SecureScrape {
-    private static final int LIMIT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Node node;
 
@@ -33,10 +33,10 @@ final class SecureScrape {
         return node.host().namespace().call(() -> {
             var connection = (HttpsURLConnection)
                     URI.create("https://127.0.0.1:7472/metrics").toURL().openConnection(Proxy.NO_PROXY);
-            connection.setSSLSocketFactory(trusting().getSocketFactory());
+            connection.setSSLSocketFactory(trustAllContext().getSocketFactory());
             connection.setHostnameVerifier((name, session) -> true);
-            connection.setConnectTimeout(LIMIT_MILLIS);
-            connection.setReadTimeout(LIMIT_MILLIS);
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             connection.setRequestProperty("Connection", "close");
             token.ifPresent(text -> connection.setRequestProperty("Authorization", "Bearer " + text));
             try {
@@ -49,17 +49,17 @@ final class SecureScrape {
         });
     }
 
-    private static SSLContext trusting() throws IOException {
+    private static SSLContext trustAllContext() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Anyone()}, null);
+            context.init(null, new TrustManager[] {new TrustAllManager()}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         }
     }
 
-    private static final class Anyone implements X509TrustManager {
+    private static final class TrustAllManager implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

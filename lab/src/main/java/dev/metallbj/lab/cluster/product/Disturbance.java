@@ -24,8 +24,8 @@ public record Disturbance(HttpReport http, AnswerReport arp, Duration took) {
 
     @Override
     public String toString() {
-        return "HTTP: " + http + "; ARP: " + arp.sent() + " questions, " + arp.unanswered()
-                + " unanswered, longest time without an answer "
+        return "HTTP: " + http + "; ARP: " + arp.sent() + " requests, " + arp.unanswered()
+                + " unanswered, longest time without a reply "
                 + outage().toMillis() + " ms";
     }
 }

@@ -15,16 +15,16 @@ import java.util.List;
  * waits for recovery and returns what the client observed. Not thread-safe.
  */
 public final class Disturbances {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String SPEAKER = "speaker";
-    private static final String SPEAKER_PROGRAM = "dev.metallbj.speaker.Speaker";
+    private static final String SPEAKER_MAIN_CLASS = "dev.metallbj.speaker.Speaker";
 
     /** Shorter than the time in which the kubelet restarts the speaker. */
-    private static final Duration SHUTDOWN = Duration.ofMillis(500);
+    private static final Duration SHUTDOWN_DELAY = Duration.ofMillis(500);
 
-    private static final Duration BEFORE = Duration.ofMillis(500);
+    private static final Duration LEAD_TIME = Duration.ofMillis(500);
     // Long enough for the last ARP requests to time out.
-    private static final Duration AFTER = AnswerProbe.ANSWER_LIMIT.plusMillis(200);
+    private static final Duration TRAILING_TIME = AnswerProbe.ANSWER_LIMIT.plusMillis(200);
 
     private final Cluster cluster;
     private final Installation installation;
@@ -41,19 +41,19 @@ public final class Disturbances {
 
     /** The operation that disrupts the cluster. */
     @FunctionalInterface
-    interface Deed {
+    interface Operation {
         void run();
     }
 
     /** Runs the operation, and probes the Service from shortly before until shortly after it. */
-    Disturbance measure(Deed deed) {
+    Disturbance measure(Operation operation) {
         try (HttpProbe http = HttpProbe.start(cluster.client(), ip, Installation.PORT);
                 AnswerProbe arp = AnswerProbe.start(cluster.client(), ip, HttpProbe.INTERVAL)) {
-            Await.pause(BEFORE);
+            Await.pause(LEAD_TIME);
             long begin = System.nanoTime();
-            deed.run();
+            operation.run();
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            Await.pause(AFTER);
+            Await.pause(TRAILING_TIME);
             return new Disturbance(http.report(), arp.report(), took);
         }
     }
@@ -71,7 +71,7 @@ public final class Disturbances {
             ClusterNode other = installation.awaitOtherAnnouncer(ip, node);
             String speaker = installation.pod("speaker", other).getMetadata().getName();
             Check.await(
-                    LIMIT,
+                    TIMEOUT,
                     "serviceAnnounced for " + ip + " in the log of " + speaker,
                     () -> installation.kubectl("logs", "-n", Installation.NAMESPACE, speaker),
                     log -> log.lines().anyMatch(line -> line.contains("\"serviceAnnounced\"") && line.contains(ip)));
@@ -99,7 +99,7 @@ public final class Disturbances {
         }
         awaitPods();
         others.forEach(other -> installation.kubectl("uncordon", other));
-        installation.awaitAnnouncer(ip, node, LIMIT);
+        installation.awaitAnnouncer(ip, node, TIMEOUT);
     }
 
     /** Deletes the announcing speaker's Pod, and waits until its replacement is ready and announces the IP. */
@@ -108,7 +108,7 @@ public final class Disturbances {
             String pod = installation.pod("speaker", node).getMetadata().getName();
             installation.kubectl("delete", "pod", "-n", Installation.NAMESPACE, pod);
             awaitPods();
-            installation.awaitAnnouncer(ip, node, LIMIT);
+            installation.awaitAnnouncer(ip, node, TIMEOUT);
         });
     }
 
@@ -116,7 +116,7 @@ public final class Disturbances {
     public Disturbance roll(ClusterNode node) {
         return measure(() -> {
             restart();
-            installation.awaitAnnouncer(ip, node, LIMIT);
+            installation.awaitAnnouncer(ip, node, TIMEOUT);
         });
     }
 
@@ -130,7 +130,7 @@ public final class Disturbances {
         return measure(() -> {
             installation.upgrade(values);
             awaitPods();
-            installation.awaitAnnouncer(ip, node, LIMIT);
+            installation.awaitAnnouncer(ip, node, TIMEOUT);
         });
     }
 
@@ -170,19 +170,19 @@ public final class Disturbances {
         return measure(() -> {
             for (ClusterNode node : cluster.nodes()) {
                 int before = installation.restarts(SPEAKER, node);
-                node.signal(SPEAKER_PROGRAM, Signal.KILL);
+                node.signal(SPEAKER_MAIN_CLASS, Signal.KILL);
                 Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         "the speaker of " + node + " is back",
                         () -> installation.restarts(SPEAKER, node) > before && installation.isReady(SPEAKER, node),
                         back -> back);
             }
-            installation.awaitAnnouncer(ip, announcer, LIMIT);
+            installation.awaitAnnouncer(ip, announcer, TIMEOUT);
         });
     }
 
     /** Restarts the sample application, and waits until it is ready and exactly one node announces the IP. */
-    public Disturbance rollProgram() {
+    public Disturbance restartApplication() {
         return measure(() -> {
             installation.kubectl("rollout", "restart", "deployment/my-app");
             awaitPods();
@@ -196,8 +196,8 @@ public final class Disturbances {
      */
     public Disturbance shutDown(ClusterNode node) {
         Disturbance seen = measure(() -> {
-            node.signal(SPEAKER_PROGRAM, Signal.TERM);
-            Await.pause(SHUTDOWN);
+            node.signal(SPEAKER_MAIN_CLASS, Signal.TERM);
+            Await.pause(SHUTDOWN_DELAY);
             node.powerOff();
             installation.awaitOtherAnnouncer(ip, node);
         });
@@ -231,7 +231,8 @@ public final class Disturbances {
     public Disturbance uninstall() {
         return measure(() -> {
             installation.uninstall();
-            Check.await(LIMIT, "no answer for " + ip, () -> cluster.client().resolve(ip), List::isEmpty);
+            Check.await(
+                    TIMEOUT, "no ARP reply for " + ip, () -> cluster.client().resolve(ip), List::isEmpty);
         });
     }
 

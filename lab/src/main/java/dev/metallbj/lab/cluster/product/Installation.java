@@ -38,7 +38,7 @@ public final class Installation {
 
     private static final String CHART = "helm/metallb";
     private static final String MANIFESTS = "lab/manifests/gitops/default/";
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String LOCAL_SERVICE = """
             apiVersion: v1
@@ -146,7 +146,7 @@ public final class Installation {
     public String applyLocalService() {
         cluster.apiServer().manifests().applyText(LOCAL_SERVICE, "default", Map.of());
         String ip = Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         "an address for the Service my-local",
                         () -> ServiceAddresses.of(cluster.kubernetes(), "default", "my-local"),
                         addresses -> !addresses.isEmpty())
@@ -159,7 +159,7 @@ public final class Installation {
     /** Sends a request from the client, and returns the name of the responding Pod's node. */
     public String get(String ip) {
         return Check.await(
-                LIMIT, "an answer from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
+                TIMEOUT, "an answer from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
     }
 
     private String tryGet(String ip) {
@@ -175,8 +175,8 @@ public final class Installation {
     }
 
     /** Describes what an uninstall must keep: the CRDs, the user's objects with their UIDs, and the Services' IPs. */
-    public String kept() {
-        return Kept.of(cluster);
+    public String describePreservedState() {
+        return PreservedState.of(cluster);
     }
 
     /** Runs {@code kubectl}. */
@@ -186,7 +186,7 @@ public final class Installation {
 
     /** Waits until the Service has an IP, and returns it. */
     public String awaitAddress() {
-        return Check.await(LIMIT, "an address for the Service " + SERVICE, this::address, Optional::isPresent)
+        return Check.await(TIMEOUT, "an address for the Service " + SERVICE, this::address, Optional::isPresent)
                 .orElseThrow();
     }
 
@@ -198,7 +198,7 @@ public final class Installation {
 
     /** Waits until exactly one node replies to ARP for an IP, and returns that node. */
     public ClusterNode awaitAnnouncer(String ip) {
-        return awaitAnnouncer(ip, "exactly one node that answers for " + ip, LIMIT, node -> true);
+        return awaitAnnouncer(ip, "exactly one node that answers for " + ip, TIMEOUT, node -> true);
     }
 
     /** Waits until only this node replies for an IP. */
@@ -209,7 +209,7 @@ public final class Installation {
     /** Waits until exactly one node other than {@code before} replies for an IP, and returns that node. */
     public ClusterNode awaitOtherAnnouncer(String ip, ClusterNode before) {
         return awaitAnnouncer(
-                ip, "another node than " + before + " answers for " + ip, LIMIT, node -> !node.equals(before));
+                ip, "another node than " + before + " answers for " + ip, TIMEOUT, node -> !node.equals(before));
     }
 
     private ClusterNode awaitAnnouncer(String ip, String expected, Duration limit, Predicate<ClusterNode> wanted) {
@@ -232,7 +232,7 @@ public final class Installation {
     /** Waits until no ready endpoint of the Service is on a node. */
     void awaitNoEndpoint(ClusterNode node) {
         Check.await(
-                LIMIT,
+                TIMEOUT,
                 "no ready endpoint of " + SERVICE + " on " + node,
                 this::nodesWithEndpoints,
                 nodes -> !nodes.contains(node.name()));

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  * Removes exactly the resources that a run recorded. The same code handles a normal exit and the cleanup after a killed
  * run, so it is exercised constantly. Every step is idempotent.
  */
-final class Leftovers {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+final class RunCleaner {
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(10);
     private static final Path NAMESPACES = Path.of("/run/netns");
 
-    private Leftovers() {}
+    private RunCleaner() {}
 
     /** Removes the runs in {@code runs} whose owner is no longer alive. The caller holds the lock. */
     static void removeIn(Path runs) throws IOException {
@@ -51,14 +51,14 @@ final class Leftovers {
             gone &= deleteNamespace(namespace);
         }
         for (Path cgroup : records.recordedCgroups()) {
-            gone &= isGone("cgroup " + cgroup, () -> {
+            gone &= retryUntilRemoved("cgroup " + cgroup, () -> {
                 // A process that was started very recently may have recorded itself and joined the cgroup only now.
                 records.recordedProcesses().forEach(process -> process.signal(Signal.KILL));
                 return deleteCgroup(cgroup);
             });
         }
         if (gone) {
-            isGone("folder " + records.folder(), () -> deleteFolder(records.folder()));
+            retryUntilRemoved("folder " + records.folder(), () -> deleteDirectory(records.folder()));
         }
     }
 
@@ -66,7 +66,7 @@ final class Leftovers {
         processes.forEach(process -> process.signal(Signal.KILL));
         boolean gone = true;
         for (ProcessId process : processes) {
-            gone &= isGone("process " + process.pid(), () -> !process.isAlive());
+            gone &= retryUntilRemoved("process " + process.pid(), () -> !process.isAlive());
         }
         return gone;
     }
@@ -85,8 +85,8 @@ final class Leftovers {
     }
 
     /** Retries for a while, because a resource stays busy briefly after its process exits. */
-    private static boolean isGone(String what, BooleanSupplier attempt) {
-        boolean gone = Await.until(LIMIT, attempt);
+    private static boolean retryUntilRemoved(String what, BooleanSupplier attempt) {
+        boolean gone = Await.until(REMOVAL_TIMEOUT, attempt);
         if (!gone) {
             System.err.println("lab: " + what + " remains");
         }
@@ -110,7 +110,7 @@ final class Leftovers {
         }
     }
 
-    private static boolean deleteFolder(Path folder) {
+    private static boolean deleteDirectory(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

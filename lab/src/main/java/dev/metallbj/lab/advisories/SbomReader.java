@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads SBOM files in CycloneDX format. */
-final class BillOfMaterials {
-    private static final String OWN = "dev.metallbj";
+final class SbomReader {
+    private static final String OWN_GROUP_ID = "dev.metallbj";
     private static final Pattern DEBIAN = Pattern.compile("pkg:deb/debian/.*[?&]distro=debian-(\\d+)\\b.*");
     /** Debian's advisories refer to source packages. */
     private static final Pattern SOURCE = Pattern.compile("[?&]upstream=([^&@]+)@([^&]+)");
 
-    private BillOfMaterials() {}
+    private SbomReader() {}
 
     /** Returns the distinct third-party libraries and Debian packages, which OSV can be queried for. */
     static SequencedSet<Dependency> read(Iterable<Path> files) throws IOException {
@@ -36,7 +36,7 @@ final class BillOfMaterials {
         String version = component.path("version").asText();
         if (purl.startsWith("pkg:maven/")) {
             String group = component.path("group").asText();
-            return group.equals(OWN)
+            return group.equals(OWN_GROUP_ID)
                     ? Optional.empty()
                     : Optional.of(new Dependency("Maven", group + ":" + name, version));
         }

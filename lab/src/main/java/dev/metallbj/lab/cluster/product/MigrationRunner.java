@@ -21,25 +21,25 @@ import java.util.Optional;
  * Those gossip and announce in the same way, although this controller uses the Lease. Each procedure begins and ends
  * with nothing installed. Not thread-safe.
  */
-public final class ChangeOvers {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+public final class MigrationRunner {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** A command that contains this placeholder runs for each node in turn. */
-    private static final String NODE = "NODE";
+    private static final String NODE_PLACEHOLDER = "NODE";
 
     private final Cluster cluster;
     private final Installation installation;
     private final Path folder;
 
     /** Creates the files that the guide refers to. */
-    public ChangeOvers(Cluster cluster, Installation installation) {
+    public MigrationRunner(Cluster cluster, Installation installation) {
         this.cluster = cluster;
         this.installation = installation;
         try {
             folder = Files.createDirectory(cluster.run().folder().resolve("user"));
             Files.createSymbolicLink(folder.resolve("helm"), ProjectFiles.get("helm"));
             Files.writeString(folder.resolve("values.yaml"), "{}\n");
-            Files.writeString(folder.resolve("migration-values.yaml"), block("migration-values"));
+            Files.writeString(folder.resolve("migration-values.yaml"), readCodeBlock("migration-values"));
         } catch (IOException e) {
             throw new UncheckedIOException("the user's folder", e);
         }
@@ -47,49 +47,54 @@ public final class ChangeOvers {
 
     /** Migrates from MetalLB's chart by upgrading the release. */
     public Disturbance upgrade() {
-        installation.helm().run("install", "metallb", original(), "-n", Installation.NAMESPACE, "--create-namespace");
-        return watch("metallb-", () -> type(block("chart")));
+        installation
+                .helm()
+                .run("install", "metallb", metalLbChart(), "-n", Installation.NAMESPACE, "--create-namespace");
+        return measureMigration("metallb-", () -> runShell(readCodeBlock("chart")));
     }
 
     /** Migrates from MetalLB's manifests in one step. */
     public Disturbance replace() {
         applyManifests();
-        return watch("", () -> type(block("manifests")));
+        return measureMigration("", () -> runShell(readCodeBlock("manifests")));
     }
 
     /** Migrates from MetalLB's manifests one node at a time. */
     public Disturbance nodeByNode() {
         applyManifests();
-        Disturbance seen = watch("", () -> {
-            String commands = block("nodes");
+        Disturbance seen = measureMigration("", () -> {
+            String commands = readCodeBlock("nodes");
             String each = commands.lines()
-                    .filter(line -> line.contains(NODE))
+                    .filter(line -> line.contains(NODE_PLACEHOLDER))
                     .findFirst()
                     .orElseThrow();
-            type(commands.substring(0, commands.indexOf(each)));
+            runShell(commands.substring(0, commands.indexOf(each)));
             for (ClusterNode node : cluster.nodes()) {
-                type(each.replace(NODE, node.name()));
+                runShell(each.replace(NODE_PLACEHOLDER, node.name()));
                 Check.await(
-                        LIMIT, "a new speaker on " + node, () -> installation.isReady("speaker", node), ready -> ready);
+                        TIMEOUT,
+                        "a new speaker on " + node,
+                        () -> installation.isReady("speaker", node),
+                        ready -> ready);
             }
-            type(commands.substring(commands.indexOf(each) + each.length()));
+            runShell(commands.substring(commands.indexOf(each) + each.length()));
         });
-        type("kubectl label nodes --all example.com/metallb-java-");
+        runShell("kubectl label nodes --all example.com/metallb-java-");
         return seen;
     }
 
     /**
      * @param prefix the name prefix of MetalLB's workloads
      */
-    private Disturbance watch(String prefix, Disturbances.Deed deed) {
-        type("kubectl -n metallb-system rollout status --timeout=60s deployment/" + prefix + "controller");
-        type("kubectl -n metallb-system rollout status --timeout=60s daemonset/" + prefix + "speaker");
+    private Disturbance measureMigration(String prefix, Disturbances.Operation operation) {
+        runShell("kubectl -n metallb-system rollout status --timeout=60s deployment/" + prefix + "controller");
+        runShell("kubectl -n metallb-system rollout status --timeout=60s daemonset/" + prefix + "speaker");
         installation.applyPool();
         String ip = installation.awaitAddress();
         installation.awaitAnnouncer(ip);
         Disturbances disturbances = new Disturbances(cluster, installation, ip);
         Disturbance seen = disturbances.measure(() -> {
-            deed.run();
+            operation.run();
             disturbances.awaitPods();
             installation.awaitAnnouncer(ip);
         });
@@ -101,19 +106,19 @@ public final class ChangeOvers {
     private void applyManifests() {
         String rendered = installation
                 .helm()
-                .run("template", "metallb", original(), "-n", Installation.NAMESPACE, "--set", "layout=manifests");
-        CommandLine.run(cluster.kubectl().program(), List.of("apply", "-f", "-"), rendered, environment(), LIMIT);
+                .run("template", "metallb", metalLbChart(), "-n", Installation.NAMESPACE, "--set", "layout=manifests");
+        CommandLine.run(cluster.kubectl().program(), List.of("apply", "-f", "-"), rendered, environment(), TIMEOUT);
     }
 
-    private static String original() {
+    private static String metalLbChart() {
         return ProjectFiles.get("lab/cluster/original").toString();
     }
 
     /** Runs shell commands as a user would. */
-    private String type(String commands) {
+    private String runShell(String commands) {
         String inFolder = "cd '" + folder + "'\n" + commands;
         return CommandLine.run(
-                Path.of("/bin/bash"), List.of("-euo", "pipefail", "-c", inFolder), "", environment(), LIMIT);
+                Path.of("/bin/bash"), List.of("-euo", "pipefail", "-c", inFolder), "", environment(), TIMEOUT);
     }
 
     private Map<String, String> environment() {
@@ -132,7 +137,7 @@ public final class ChangeOvers {
     }
 
     /** Returns the code block after a marker in the guide, with the local chart in place of the published one. */
-    private static String block(String mark) {
+    private static String readCodeBlock(String mark) {
         try {
             String page = Files.readString(ProjectFiles.get("docs/guides/migration.md"));
             int start = page.indexOf("<!-- tested: " + mark + " -->");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * begins with MetalLB installed. All tests share the same user objects, which must survive.
  */
 @Tag("chart")
-class ChangeOverIT {
+class MigrationIT {
     @TempDir
     static Path folder = Path.of("");
 
@@ -31,33 +31,33 @@ class ChangeOverIT {
     private static ChartCluster cluster;
 
     private static DocumentedCommands commands;
-    private static UsersObjects objects;
+    private static UserObjects objects;
 
     @BeforeAll
     static void installMetalLb() {
         cluster = new ChartCluster(folder);
         commands = new DocumentedCommands(cluster, folder);
-        String manifests = MetalLb.manifests(folder);
+        String manifests = MetalLbFixture.manifests(folder);
         cluster.kubectl("apply", "-f", manifests);
         // MetalLB's controller would validate the pools, but it does not run here.
         cluster.kubectl("delete", "validatingwebhookconfigurations", "--all");
-        objects = UsersObjects.create(cluster);
+        objects = UserObjects.create(cluster);
         cluster.kubectl("apply", "-f", manifests);
-        MetalLb.controllerStarts(cluster);
+        MetalLbFixture.runControllerOnce(cluster);
     }
 
     @AfterEach
-    void nothingIsLost() {
+    void assertMetalLbIsRestored() {
         assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
         cluster.kubectl("get", "deployment/controller", "daemonset/speaker", "-n", SYSTEM);
-        objects.assertKept();
-        MetalLb.controllerStarts(cluster);
+        objects.assertPreserved();
+        MetalLbFixture.runControllerOnce(cluster);
     }
 
     /** The first attempt fails on a conflicting object. After that is deleted, the same command succeeds. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    void byHelm(int version) {
+    void migratesWithHelmAfterAFailedAttempt(int version) {
         cluster.kubectl("create", "deployment", "metallb-controller", "--image=registry.example/other", "-n", SYSTEM);
         AssertionError failed = assertThrows(AssertionError.class, () -> commands.run("manifests", version));
         assertTrue(String.valueOf(failed.getMessage()).contains("field is immutable"), failed::getMessage);
@@ -65,8 +65,8 @@ class ChangeOverIT {
 
         cluster.kubectl("delete", "deployment/metallb-controller", "-n", SYSTEM);
         commands.run("manifests", version);
-        cluster.assertOurs();
-        objects.assertKept();
+        cluster.assertMigrated();
+        objects.assertPreserved();
         try (Controller controller = cluster.runController()) {
             assertTrue(controller.leads());
         }
@@ -74,19 +74,19 @@ class ChangeOverIT {
     }
 
     @Test
-    void nodeByNode() {
+    void migratesNodeByNode() {
         cluster.server()
                 .manifests()
                 .applyText("{apiVersion: v1, kind: Node, metadata: {name: node-1}}", "default", Map.of());
         commands.run("nodes", 4);
-        cluster.assertOurs();
+        cluster.assertMigrated();
         commands.run("back to manifests", 4);
     }
 
     @Test
-    void withoutHelm() {
+    void migratesWithKustomize() {
         cluster.kubectl("apply", "-k", ProjectFiles.get("deploy").toString());
-        cluster.assertOurs();
+        cluster.assertMigrated();
         cluster.kubectl("delete", "deployment/metallb-controller", "daemonset/metallb-speaker", "-n", SYSTEM);
         cluster.kubectl("apply", "-f", folder.resolve("metallb-native.yaml").toString());
     }

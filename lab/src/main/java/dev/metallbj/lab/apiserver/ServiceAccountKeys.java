@@ -15,11 +15,12 @@ import java.util.Base64;
  * @param privateKey PKCS #8
  * @param publicKey X.509 SubjectPublicKeyInfo
  */
-record Keys(Path privateKey, Path publicKey) {
+record ServiceAccountKeys(Path privateKey, Path publicKey) {
     /** Generates a key pair in {@code folder}. */
-    static Keys create(Path folder) throws IOException {
+    static ServiceAccountKeys create(Path folder) throws IOException {
         KeyPair pair = generate();
-        Keys keys = new Keys(folder.resolve("service-account.key"), folder.resolve("service-account.pub"));
+        ServiceAccountKeys keys =
+                new ServiceAccountKeys(folder.resolve("service-account.key"), folder.resolve("service-account.pub"));
         Files.writeString(keys.privateKey, pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
         Files.writeString(keys.publicKey, pem("PUBLIC KEY", pair.getPublic().getEncoded()));
         return keys;

@@ -9,7 +9,7 @@ import java.util.List;
  * @param groups the groups in RBAC subjects
  * @param token valid only within one run
  */
-record User(String name, List<String> groups, String token) {
+record TokenUser(String name, List<String> groups, String token) {
     /** This group has all permissions without any role. */
     static final String ADMIN_GROUP = "system:masters";
 

@@ -12,28 +12,28 @@ import java.util.concurrent.locks.ReentrantLock;
  * The locked directory of a user's runs. Only one process at a time begins a run or cleans up, so that no run is
  * removed twice or mistaken for dead while it starts. The kernel releases the lock if its holder dies.
  */
-final class RunsFolder implements AutoCloseable {
+final class RunsDirectory implements AutoCloseable {
     // A file lock is held by the whole JVM, so threads need their own lock.
-    private static final ReentrantLock THREADS = new ReentrantLock();
+    private static final ReentrantLock THREAD_LOCK = new ReentrantLock();
 
     private final Path path;
     private final FileChannel lock;
 
-    private RunsFolder(Path path, FileChannel lock) {
+    private RunsDirectory(Path path, FileChannel lock) {
         this.path = path;
         this.lock = lock;
     }
 
-    static RunsFolder lock() throws IOException {
-        THREADS.lock();
+    static RunsDirectory lock() throws IOException {
+        THREAD_LOCK.lock();
         try {
-            Path path = make();
+            Path path = createDirectory();
             FileChannel channel =
                     FileChannel.open(path.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             channel.lock();
-            return new RunsFolder(path, channel);
+            return new RunsDirectory(path, channel);
         } catch (IOException | RuntimeException e) {
-            THREADS.unlock();
+            THREAD_LOCK.unlock();
             throw e;
         }
     }
@@ -47,11 +47,11 @@ final class RunsFolder implements AutoCloseable {
         try {
             lock.close();
         } finally {
-            THREADS.unlock();
+            THREAD_LOCK.unlock();
         }
     }
 
-    private static Path make() throws IOException {
+    private static Path createDirectory() throws IOException {
         Object uid = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
         Path path = Path.of(System.getProperty("java.io.tmpdir"), "metallb-lab-" + uid);
         if (!Files.isDirectory(path)) {

@@ -26,46 +26,46 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A client for version 1 of the OSV API. */
-final class OsvServer {
+final class OsvClient {
     /** The API's maximum number of queries in one request. */
-    private static final int BATCH = 1000;
+    private static final int MAX_BATCH_SIZE = 1000;
     /** Guards against a server that paginates forever. */
-    private static final int MOST_REQUESTS = 100;
+    private static final int MAX_REQUESTS = 100;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client =
             HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
     private final String url;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates a client.
      *
      * @param url the base URL, without {@code /v1}
-     * @param patience the timeout of each request
+     * @param timeout the timeout of each request
      */
-    OsvServer(String url, Duration patience) {
+    OsvClient(String url, Duration timeout) {
         this.url = url.replaceAll("/+$", "");
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     private record Query(Dependency dependency, String pageToken) {}
 
     /** Returns the advisory IDs of each dependency that has any. */
-    SequencedMap<Dependency, List<String>> ids(Collection<Dependency> dependencies) throws IOException {
+    SequencedMap<Dependency, List<String>> findAdvisoryIds(Collection<Dependency> dependencies) throws IOException {
         SequencedMap<Dependency, List<String>> ids = new LinkedHashMap<>();
-        Deque<Query> open = new ArrayDeque<>();
-        dependencies.forEach(dependency -> open.add(new Query(dependency, "")));
-        for (int requests = 0; !open.isEmpty(); requests++) {
-            if (requests == MOST_REQUESTS) {
-                throw new IOException("no end of pages after " + MOST_REQUESTS);
+        Deque<Query> pending = new ArrayDeque<>();
+        dependencies.forEach(dependency -> pending.add(new Query(dependency, "")));
+        for (int requests = 0; !pending.isEmpty(); requests++) {
+            if (requests == MAX_REQUESTS) {
+                throw new IOException("no end of pages after " + MAX_REQUESTS);
             }
             List<Query> batch = new ArrayList<>();
-            while (batch.size() < BATCH && !open.isEmpty()) {
-                batch.add(open.remove());
+            while (batch.size() < MAX_BATCH_SIZE && !pending.isEmpty()) {
+                batch.add(pending.remove());
             }
-            JsonNode results = ask(batch);
+            JsonNode results = queryBatch(batch);
             for (int i = 0; i < batch.size(); i++) {
                 Dependency dependency = batch.get(i).dependency;
                 for (JsonNode advisory : results.get(i).path("vulns")) {
@@ -74,14 +74,14 @@ final class OsvServer {
                 }
                 String next = results.get(i).path("next_page_token").asText();
                 if (!next.isEmpty()) {
-                    open.add(new Query(dependency, next));
+                    pending.add(new Query(dependency, next));
                 }
             }
         }
         return ids;
     }
 
-    private JsonNode ask(List<Query> batch) throws IOException {
+    private JsonNode queryBatch(List<Query> batch) throws IOException {
         ObjectNode body = JSON.createObjectNode();
         ArrayNode queries = body.putArray("queries");
         for (Query query : batch) {
@@ -104,7 +104,7 @@ final class OsvServer {
     }
 
     /** Fetches an advisory in the OSV format. */
-    JsonNode advisory(String id) throws IOException {
+    JsonNode fetchAdvisory(String id) throws IOException {
         return send(request("/v1/vulns/" + URLEncoder.encode(id, StandardCharsets.UTF_8)));
     }
 
@@ -118,10 +118,10 @@ final class OsvServer {
 
     private JsonNode send(HttpRequest.Builder request) throws IOException {
         // HttpRequest's own timeout covers only the response headers, not the body.
-        CompletableFuture<HttpResponse<String>> answer =
+        CompletableFuture<HttpResponse<String>> future =
                 client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
         try {
-            HttpResponse<String> response = answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<String> response = future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() != 200) {
                 throw new IOException("status " + response.statusCode());
             }
@@ -129,12 +129,12 @@ final class OsvServer {
         } catch (JsonProcessingException e) {
             throw new IOException("no JSON: " + e.getOriginalMessage(), e);
         } catch (TimeoutException e) {
-            answer.cancel(true);
-            throw new IOException("no answer within " + patience.toSeconds() + " s", e);
+            future.cancel(true);
+            throw new IOException("no answer within " + timeout.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e);
         } catch (InterruptedException e) {
-            answer.cancel(true);
+            future.cancel(true);
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }

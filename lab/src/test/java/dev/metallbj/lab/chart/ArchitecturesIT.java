@@ -31,14 +31,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a released chart whose image supports only some CPU architectures: scheduling, and Events on other nodes. */
 @Tag("chart")
-class ProcessorsIT {
+class ArchitecturesIT {
     private static final String CHART_FILE = "metallb-" + ProjectFiles.version() + ".tgz";
     private static final String DEPLOYMENT = "Deployment/metallb-controller";
     private static final String DAEMON_SET = "DaemonSet/metallb-speaker";
     private static final String IMAGE = "registry.example/you/metallb-java:7";
 
     /** Replaces the placeholder MADE in the expected values below. */
-    private static final String MADE = "{key: kubernetes.io/arch, operator: In, values: [amd64, arm64]}";
+    private static final String ARCHITECTURE_REQUIREMENT =
+            "{key: kubernetes.io/arch, operator: In, values: [amd64, arm64]}";
 
     @TempDir
     static Path folder = Path.of("");
@@ -56,7 +57,7 @@ class ProcessorsIT {
     }
 
     @Test
-    void programsGoWhereThereIsAnImageForThem() {
+    void podsRequireASupportedArchitecture() {
         Rendered rendered = render("");
         for (String pod : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertEquals(terms("{matchExpressions: [MADE]}"), rendered.pod(pod).at("/spec/affinity"));
@@ -64,7 +65,7 @@ class ProcessorsIT {
         assertEquals(
                 terms("{matchExpressions: [MADE]}"),
                 rendered.get("Pod/metallb-test").at("/spec/affinity"));
-        assertEquals(Optional.of("amd64,arm64"), told(rendered));
+        assertEquals(Optional.of("amd64,arm64"), configuredArchitectures(rendered));
     }
 
     /** Node selector terms are ORed, so each of the user's terms must require the architecture. */
@@ -75,13 +76,13 @@ class ProcessorsIT {
             {}, {matchExpressions: [], matchFields: []}                            | {}, {matchExpressions: [], matchFields: []}
             ''                                                                     | {matchExpressions: [MADE]}
             """)
-    void theUsersTermsAreNarrowed(String users, String expected) {
+    void addsTheArchitectureToEachUserTerm(String users, String expected) {
         String values = "speaker: {affinity: " + affinity(users) + "}";
         assertEquals(terms(expected), render(values).pod(DAEMON_SET).at("/spec/affinity"));
     }
 
     @Test
-    void whatElseTheUserWantsStays() {
+    void keepsOtherAffinitySettings() {
         String others =
                 "podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname}]}";
         String preferred =
@@ -92,7 +93,7 @@ class ProcessorsIT {
         assertEquals(
                 yaml("{" + others + ", nodeAffinity: {" + preferred
                         + ", requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: ["
-                        + MADE + "]}]}}}"),
+                        + ARCHITECTURE_REQUIREMENT + "]}]}}}"),
                 affinity);
     }
 
@@ -108,15 +109,15 @@ class ProcessorsIT {
             speaker: {image: {repository: quay.io/metallb/speaker}} | true  | true
             speaker: {nodeSelector: {a: b}}                         | true  | true
             """)
-    void anImageOfTheUsersGoesEverywhere(String values, boolean controllerStays, boolean speakerStays) {
+    void aCustomImageRemovesTheArchitectureRequirement(String values, boolean controllerStays, boolean speakerStays) {
         Rendered rendered = render(values);
         assertEquals(controllerStays, rendered.pod(DEPLOYMENT).at("/spec").has("affinity"));
         assertEquals(speakerStays, rendered.pod(DAEMON_SET).at("/spec").has("affinity"));
-        assertEquals(speakerStays, told(rendered).isPresent());
+        assertEquals(speakerStays, configuredArchitectures(rendered).isPresent());
     }
 
     @Test
-    void withoutProcessorsItIsAsInTheSources() {
+    void aChartWithoutArchitecturesMatchesTheSource() {
         Path plain = folder.resolve("plain");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), plain.toString(), IMAGE);
         Rendered rendered = render(plain.resolve(CHART_FILE).toString(), "");
@@ -128,7 +129,7 @@ class ProcessorsIT {
     }
 
     @Test
-    void anImageMayHaveADigestForItsTag() {
+    void anImageCanBePinnedByDigest() {
         String image = "registry.example:5000/you/metallb-java@sha256:" + "0123456789abcdef".repeat(4);
         Path pinned = folder.resolve("pinned");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), pinned.toString(), image);
@@ -137,17 +138,17 @@ class ProcessorsIT {
     }
 
     @Test
-    void whatIsNoProcessorIsRefused() {
-        assertTrue(
-                refusal("PROCESSORS=amd64 x86_64", IMAGE).contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
-        assertTrue(refusal("PROCESSORS=amd64", "").contains("IMAGE is not set"));
+    void rejectsInvalidArchitecturesAndAffinity() {
+        assertTrue(releaseError("PROCESSORS=amd64 x86_64", IMAGE)
+                .contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
+        assertTrue(releaseError("PROCESSORS=amd64", "").contains("IMAGE is not set"));
         String values = "speaker: {affinity: {nodeAffinity: everywhere}}";
-        String refusal = Charts.refusal(cluster.helm(), folder, values);
-        assertTrue(refusal.contains("at '/speaker/affinity/nodeAffinity'"), refusal);
+        String error = Charts.renderError(cluster.helm(), folder, values);
+        assertTrue(error.contains("at '/speaker/affinity/nodeAffinity'"), error);
     }
 
     @Test
-    void nodesAreToldWhyNoSpeakerComes() {
+    void emitsAnEventForANodeWithAnUnsupportedArchitecture() {
         node("pc", "amd64");
         node("board", "riscv64");
         cluster.upgrade(release, "controller: {webhookMode: disabled}");
@@ -172,12 +173,12 @@ class ProcessorsIT {
         }
     }
 
-    private static void node(String name, String processor) {
+    private static void node(String name, String architecture) {
         cluster.client()
                 .resource(new NodeBuilder()
                         .withNewMetadata()
                         .withName(name)
-                        .withLabels(Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", processor))
+                        .withLabels(Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", architecture))
                         .endMetadata()
                         .build())
                 .serverSideApply();
@@ -190,13 +191,13 @@ class ProcessorsIT {
                 .toList();
     }
 
-    private static String release(String processors, String image) {
+    private static String release(String architectures, String image) {
         return Commands.run(
-                "env", processors, ProjectFiles.get("lab/helm/repository.sh").toString(), folder.toString(), image);
+                "env", architectures, ProjectFiles.get("lab/helm/repository.sh").toString(), folder.toString(), image);
     }
 
-    private static String refusal(String processors, String image) {
-        return String.valueOf(assertThrows(CommandException.class, () -> release(processors, image))
+    private static String releaseError(String architectures, String image) {
+        return String.valueOf(assertThrows(CommandException.class, () -> release(architectures, image))
                 .getMessage());
     }
 
@@ -210,7 +211,7 @@ class ProcessorsIT {
     }
 
     /** Returns the speaker architectures that the chart passes to the controller. */
-    private static Optional<String> told(Rendered rendered) {
+    private static Optional<String> configuredArchitectures(Rendered rendered) {
         for (JsonNode variable : rendered.container(DEPLOYMENT).path("env")) {
             if (variable.path("name").asText().equals("METALLB_PROCESSORS")) {
                 return Optional.of(variable.path("value").asText());
@@ -224,14 +225,14 @@ class ProcessorsIT {
     }
 
     private static JsonNode terms(String terms) {
-        return yaml(affinity(terms.replace("MADE", MADE)));
+        return yaml(affinity(terms.replace("MADE", ARCHITECTURE_REQUIREMENT)));
     }
 
     private static JsonNode yaml(String text) {
         try {
             return new ObjectMapper(new YAMLFactory()).readTree(text);
-        } catch (JsonProcessingException wrong) {
-            throw new IllegalArgumentException(text, wrong);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(text, e);
         }
     }
 }

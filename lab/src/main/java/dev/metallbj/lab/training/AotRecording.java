@@ -19,31 +19,31 @@ import java.util.OptionalInt;
  *
  * @param classes the recorded AOT configuration, in the run's directory
  * @param cache the resulting cache file
- * @param sources the inputs of the cache, which are stored next to it
+ * @param inputs the inputs of the cache, which are stored next to it
  */
-record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs inputs) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * Prepares a recording without starting it.
      *
      * @param folder the directory for the recorded configuration
      */
-    static Recording of(Program.Kind kind, Path folder) {
+    static AotRecording of(Program.Kind kind, Path folder) {
         String name = kind.name().toLowerCase(Locale.ROOT);
-        return new Recording(
+        return new AotRecording(
                 kind,
                 folder.resolve(name + ".classes"),
                 kind.home().resolve("aot").resolve(name + ".aot"),
-                Sources.of(kind.home()));
+                AotInputs.of(kind.home()));
     }
 
     /** Returns whether the cache exists and was built from the same jars for the same JVM. */
     boolean isUpToDate() {
-        return Files.exists(cache) && sources.areThoseOf(note());
+        return Files.exists(cache) && inputs.matches(inputsFile());
     }
 
-    private Path note() {
+    private Path inputsFile() {
         return cache.resolveSibling(cache.getFileName() + ".sources");
     }
 
@@ -51,17 +51,17 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
     Map<String, String> begin() {
         try {
             Files.createDirectories(kind.home().resolve("aot"));
-            Files.deleteIfExists(note());
+            Files.deleteIfExists(inputsFile());
             Files.deleteIfExists(cache);
         } catch (IOException e) {
-            throw new UncheckedIOException("the AOT cache from before cannot be removed", e);
+            throw new UncheckedIOException("cannot remove the old AOT cache", e);
         }
         return Map.of("JAVA_OPTS", "-XX:AOTMode=record -XX:AOTConfiguration=" + classes);
     }
 
     /** Stops the recording component, which takes a few seconds to write its configuration. */
     void end(Program program) {
-        int code = program.process().stop(LIMIT);
+        int code = program.process().stop(TIMEOUT);
         if (code != 0 || !Files.exists(classes)) {
             throw new IllegalStateException(program + " ended with " + code + " and recorded no classes:\n"
                     + program.process().logTail(20));
@@ -73,22 +73,22 @@ record Recording(Program.Kind kind, Path classes, Path cache, Sources sources) {
      *
      * @return its size in bytes
      */
-    long make(Processes processes) {
+    long buildCache(Processes processes) {
         Path part = cache.resolveSibling(cache.getFileName() + ".part");
         String flags = "-XX:AOTMode=create -XX:AOTConfiguration=" + classes + " -XX:AOTCache=" + part;
         Child child = processes.start(
                 Command.of(kind + "-cache", List.of(kind.startScript().toString()))
                         .withEnvironment(Map.of("JAVA_HOME", System.getProperty("java.home"), "JAVA_OPTS", flags)));
-        OptionalInt code = child.awaitExit(LIMIT);
+        OptionalInt code = child.awaitExit(TIMEOUT);
         if (code.isEmpty() || code.getAsInt() != 0) {
             throw new IllegalStateException("no AOT cache of the " + kind + ":\n" + child.logTail(20));
         }
         try {
             Files.move(part, cache);
-            Files.writeString(note(), sources.text());
+            Files.writeString(inputsFile(), inputs.text());
             return Files.size(cache);
         } catch (IOException e) {
-            throw new UncheckedIOException(cache + " was not made", e);
+            throw new UncheckedIOException(cache + " could not be created", e);
         }
     }
 }

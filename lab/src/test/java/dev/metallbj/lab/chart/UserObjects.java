@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The user objects that a migration must preserve: at least one of each kind, and a Service with an IP. */
-final class UsersObjects {
+final class UserObjects {
     private static final Map<String, String> VERSIONS = Map.of("BGPPeer", "v1beta2");
     private static final String[] KINDS = {
         "IPAddressPool", "L2Advertisement", "BGPPeer", "BGPAdvertisement", "Community", "BFDProfile"
@@ -36,14 +36,14 @@ final class UsersObjects {
     private final ChartCluster cluster;
     private final Map<String, String> uids;
 
-    private UsersObjects(ChartCluster cluster) {
+    private UserObjects(ChartCluster cluster) {
         this.cluster = cluster;
         this.uids = uids();
         assertEquals(7, uids.size());
     }
 
     /** Waits for the CRDs and creates the objects. No validating webhook may be active yet. */
-    static UsersObjects create(ChartCluster cluster) {
+    static UserObjects create(ChartCluster cluster) {
         awaitKinds(cluster);
         cluster.server().manifests().applyText(OBJECTS, SYSTEM, Map.of());
         cluster.server().manifests().applyText("""
@@ -58,11 +58,11 @@ final class UsersObjects {
             service.getStatus().getLoadBalancer().setIngress(List.of(ingress));
             return service;
         });
-        return new UsersObjects(cluster);
+        return new UserObjects(cluster);
     }
 
     /** Asserts that the objects have their original UIDs and that the Service has its IP. */
-    void assertKept() {
+    void assertPreserved() {
         awaitKinds(cluster);
         assertEquals(uids, uids());
         assertEquals(List.of(ADDRESS), ServiceAddresses.of(cluster.client(), "default", "web"));
@@ -102,7 +102,7 @@ final class UsersObjects {
                             .list();
                 }
                 return true;
-            } catch (KubernetesClientException notYet) {
+            } catch (KubernetesClientException e) {
                 return false;
             }
         });

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The keys in the chart's {@code values.schema.json}, with their types and descriptions. */
-final class Schema {
+final class ValuesSchema {
 
     /** How the chart treats a key. */
     enum Effect {
@@ -37,9 +37,9 @@ final class Schema {
     /**
      * @throws UncheckedIOException if the file cannot be read
      */
-    static Schema read(Path file) {
+    static ValuesSchema read(Path file) {
         try {
-            Schema schema = new Schema();
+            ValuesSchema schema = new ValuesSchema();
             schema.add(new ObjectMapper().readTree(Files.readString(file)), "");
             return schema;
         } catch (IOException e) {

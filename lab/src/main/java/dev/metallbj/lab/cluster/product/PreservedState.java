@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** Lists what an uninstall must keep: the CRDs, the user's objects with their UIDs, and the Services' IPs. */
-final class Kept {
+final class PreservedState {
     private static final String GROUP = "metallb.io";
 
-    private Kept() {}
+    private PreservedState() {}
 
     /** Returns the list as a string. */
     static String of(Cluster cluster) {
         TreeSet<String> kept = new TreeSet<>();
-        List<CustomResourceDefinition> definitions =
+        List<CustomResourceDefinition> crds =
                 cluster.kubernetes().apiextensions().v1().customResourceDefinitions().list().getItems().stream()
                         .filter(crd -> crd.getSpec().getGroup().equals(GROUP))
                         .toList();
-        kept.add(definitions.size() + " definitions");
+        kept.add(crds.size() + " CRDs");
         for (String kind : List.of("IPAddressPool", "L2Advertisement")) {
             for (GenericKubernetesResource object : cluster.kubernetes()
                     .genericKubernetesResources(GROUP + "/v1beta1", kind)

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
  *
  * @param text one line for each input
  */
-record Sources(String text) {
+record AotInputs(String text) {
     /** Reads the current inputs from a component's distribution directory. */
-    static Sources of(Path home) {
+    static AotInputs of(Path home) {
         Path own = home.resolve("java");
         Path jvm = Files.isDirectory(own) ? own : Path.of(System.getProperty("java.home"));
         try {
-            return new Sources(Files.readString(jvm.resolve("release"))
-                    + files(home.resolve("bin")).stream().map(Sources::line).collect(Collectors.joining())
-                    + files(home.resolve("lib")).stream().map(Sources::line).collect(Collectors.joining()));
+            return new AotInputs(Files.readString(jvm.resolve("release"))
+                    + files(home.resolve("bin")).stream().map(AotInputs::line).collect(Collectors.joining())
+                    + files(home.resolve("lib")).stream().map(AotInputs::line).collect(Collectors.joining()));
         } catch (IOException e) {
             throw new UncheckedIOException(home + " cannot be read; build it with: make dist", e);
         }
@@ -45,9 +45,9 @@ record Sources(String text) {
     }
 
     /** Returns whether the file exists and lists the same inputs. */
-    boolean areThoseOf(Path note) {
+    boolean matches(Path inputsFile) {
         try {
-            return Files.readString(note).equals(text);
+            return Files.readString(inputsFile).equals(text);
         } catch (IOException e) {
             return false;
         }

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /** Probes whether the API server is ready, which means that its startup hooks have created the RBAC roles. */
-final class Readiness {
-    private Readiness() {}
+final class ReadinessProbe {
+    private ReadinessProbe() {}
 
-    static boolean ask(KubernetesClient client) {
+    static boolean isReady(KubernetesClient client) {
         try {
             return "ok".equals(client.raw("/readyz"));
         } catch (KubernetesClientException e) {

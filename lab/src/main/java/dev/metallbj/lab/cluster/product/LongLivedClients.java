@@ -16,13 +16,13 @@ import java.util.function.Predicate;
  * Holds 100 open connections to the sample application, through one IP on each node. The Services that it creates
  * remain after it is closed. Not thread-safe.
  */
-public final class StayingUsers implements AutoCloseable {
+public final class LongLivedClients implements AutoCloseable {
     private static final int CONNECTIONS = 100;
 
     /** With hash-based placement, this many IPs almost certainly cover all three nodes. */
-    private static final int MOST_SERVICES = 15;
+    private static final int MAX_SERVICES = 15;
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SERVICE = """
             apiVersion: v1
             kind: Service
@@ -34,44 +34,44 @@ public final class StayingUsers implements AutoCloseable {
     private final Installation installation;
 
     /** The announcing node of each IP at the time when the connections were opened. */
-    private final Map<String, ClusterNode> entries;
+    private final Map<String, ClusterNode> announcers;
 
     private final HeldConnections connections;
 
-    private StayingUsers(Cluster cluster, Installation installation, Map<String, ClusterNode> entries) {
+    private LongLivedClients(Cluster cluster, Installation installation, Map<String, ClusterNode> announcers) {
         this.cluster = cluster;
         this.installation = installation;
-        this.entries = entries;
-        this.connections =
-                HeldConnections.open(cluster.client(), List.copyOf(entries.keySet()), Installation.PORT, CONNECTIONS);
+        this.announcers = announcers;
+        this.connections = HeldConnections.open(
+                cluster.client(), List.copyOf(announcers.keySet()), Installation.PORT, CONNECTIONS);
     }
 
     /** Opens the connections, and waits until each has received a response. */
-    public static StayingUsers connect(Cluster cluster, Installation installation) {
-        Map<String, ClusterNode> entries = new LinkedHashMap<>();
-        for (int i = 1; entries.size() < cluster.nodes().size(); i++) {
-            Check.that(i <= MOST_SERVICES, "an address on each node", entries);
-            String ip = address(cluster, "stay-" + i);
+    public static LongLivedClients connect(Cluster cluster, Installation installation) {
+        Map<String, ClusterNode> announcers = new LinkedHashMap<>();
+        for (int i = 1; announcers.size() < cluster.nodes().size(); i++) {
+            Check.that(i <= MAX_SERVICES, "an address on each node", announcers);
+            String ip = createService(cluster, "stay-" + i);
             ClusterNode node = installation.awaitAnnouncer(ip);
             // A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes.
             installation.get(ip);
-            if (!entries.containsValue(node)) {
-                entries.put(ip, node);
+            if (!announcers.containsValue(node)) {
+                announcers.put(ip, node);
             }
         }
-        StayingUsers users = new StayingUsers(cluster, installation, entries);
-        List<String> broken = users.broken();
+        LongLivedClients clients = new LongLivedClients(cluster, installation, announcers);
+        List<String> broken = clients.broken();
         if (!broken.isEmpty()) {
-            users.close();
+            clients.close();
         }
         Check.equal("connections that could not be made", List.of(), broken);
-        return users;
+        return clients;
     }
 
-    private static String address(Cluster cluster, String service) {
+    private static String createService(Cluster cluster, String service) {
         cluster.apiServer().manifests().applyText(SERVICE, "default", Map.of("NAME", service));
         return Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         "an address for the Service " + service,
                         () -> ServiceAddresses.of(cluster.kubernetes(), "default", service),
                         addresses -> !addresses.isEmpty())
@@ -84,29 +84,29 @@ public final class StayingUsers implements AutoCloseable {
     }
 
     /** Describes the broken connections that neither entered through the node nor ended at a Pod on it. */
-    public List<String> brokenElsewhere(ClusterNode node) {
+    public List<String> brokenOnOtherNodes(ClusterNode node) {
         return broken(held ->
-                !node.equals(entries.get(held.ip())) && !held.answeredBy().equals(node.name()));
+                !node.equals(announcers.get(held.ip())) && !held.answeredBy().equals(node.name()));
     }
 
     private List<String> broken(Predicate<HeldReport.Held> counts) {
         return connections.settledReport().broken().stream()
                 .filter(counts)
-                .map(held -> held.ip() + " by " + entries.get(held.ip()) + " to " + held.answeredBy() + ": "
+                .map(held -> held.ip() + " by " + announcers.get(held.ip()) + " to " + held.answeredBy() + ": "
                         + held.failure().orElse(""))
                 .toList();
     }
 
     /** Returns the current announcing node of each IP. */
-    public Map<String, ClusterNode> entries() {
+    public Map<String, ClusterNode> announcers() {
         Map<String, ClusterNode> now = new LinkedHashMap<>();
-        entries.keySet().forEach(ip -> now.put(ip, installation.awaitAnnouncer(ip)));
+        announcers.keySet().forEach(ip -> now.put(ip, installation.awaitAnnouncer(ip)));
         return now;
     }
 
     /** Returns whether every IP is on the same node as when the connections were opened. */
-    public boolean nothingMoved() {
-        return entries().equals(entries);
+    public boolean noIpMoved() {
+        return announcers().equals(announcers);
     }
 
     @Override

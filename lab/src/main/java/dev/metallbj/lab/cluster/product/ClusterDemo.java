@@ -26,15 +26,15 @@ import java.util.function.Supplier;
  * if all steps pass, 1 if one fails, 2 for a missing prerequisite or an invalid argument, and 130 on Ctrl-C. The
  * cluster is always removed.
  */
-public final class Tour {
+public final class ClusterDemo {
     private static final String KEEP = "--keep";
     private static final int NODES = 3;
-    private static final Duration UP_LIMIT = Duration.ofSeconds(40);
+    private static final Duration EXPECTED_STARTUP_TIME = Duration.ofSeconds(40);
 
     private final Screen screen;
     private final Story story;
 
-    private Tour(Screen screen) {
+    private ClusterDemo(Screen screen) {
         this.screen = screen;
         this.story = new Story(screen);
     }
@@ -49,19 +49,19 @@ public final class Tour {
     }
 
     private static int run(List<String> args) {
-        Optional<String> obstacle = args.stream()
+        Optional<String> problem = args.stream()
                 .filter(arg -> !arg.equals(KEEP))
                 .findFirst()
                 .map(arg -> "unknown argument \"" + arg + "\"; the only one is " + KEEP)
                 .or(() -> ClusterRequirements.check().map(reason -> "cannot run on this machine: " + reason));
-        if (obstacle.isPresent()) {
-            System.err.println("cluster: " + obstacle.get());
+        if (problem.isPresent()) {
+            System.err.println("cluster: " + problem.get());
             return 2;
         }
-        return new Tour(Screen.onStandardOutput()).play(args.contains(KEEP));
+        return new ClusterDemo(Screen.onStandardOutput()).runSteps(args.contains(KEEP));
     }
 
-    private int play(boolean keep) {
+    private int runSteps(boolean keep) {
         try (var _ = Interruption.silences(screen);
                 Cluster cluster = open()) {
             Installation installation = new Installation(cluster);
@@ -69,7 +69,7 @@ public final class Tour {
             if (keep) {
                 keep(cluster, installation, ip);
             } else {
-                disturb(cluster, installation, ip);
+                runDisruptions(cluster, installation, ip);
                 story.step("Remove the cluster", () -> {
                     cluster.run().close();
                     return "everything was removed";
@@ -91,8 +91,9 @@ public final class Tour {
                     long begin = System.nanoTime();
                     Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), story::say);
                     Duration took = Duration.ofNanos(System.nanoTime() - begin);
-                    if (took.compareTo(UP_LIMIT) > 0) {
-                        story.say("slower than the " + Durations.seconds(UP_LIMIT) + " that an idle machine takes");
+                    if (took.compareTo(EXPECTED_STARTUP_TIME) > 0) {
+                        story.say("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
+                                + " that an idle machine takes");
                     }
                     return cluster;
                 },
@@ -128,94 +129,94 @@ public final class Tour {
         return Durations.seconds(Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    private void disturb(Cluster cluster, Installation installation, String ip) {
+    private void runDisruptions(Cluster cluster, Installation installation, String ip) {
         Disturbances disturbances = new Disturbances(cluster, installation, ip);
         replaceSpeakers(cluster, installation, disturbances);
         drain(disturbances);
         String local = installation.applyLocalService();
-        lossless(
+        runLosslessStep(
                 "kubectl rollout restart of the application, with externalTrafficPolicy: Local",
-                () -> new Disturbances(cluster, installation, local).rollProgram());
+                () -> new Disturbances(cluster, installation, local).restartApplication());
         cutPower(cluster, installation, disturbances);
         uninstall(installation, disturbances);
-        story.step("helm install again: the same address", disturbances::installAgain, Tour::tell);
+        story.step("helm install again: the same address", disturbances::installAgain, ClusterDemo::describe);
         Check.equal("the address", Optional.of(ip), installation.address());
     }
 
     /** Checks that IPs stay on their nodes, and connections survive, however speakers are replaced. */
     private void replaceSpeakers(Cluster cluster, Installation installation, Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
-        try (StayingUsers users = connect(cluster, installation)) {
-            lossless(
+        try (LongLivedClients clients = connect(cluster, installation)) {
+            runLosslessStep(
                     "helm upgrade --wait without the limits: both components are replaced",
                     () -> disturbances.upgrade(node));
-            lossless("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
-            lossless("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
-            lossless("Each speaker is killed", () -> disturbances.killSpeakers(node));
+            runLosslessStep("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
+            runLosslessStep("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
+            runLosslessStep("Each speaker is killed", () -> disturbances.killSpeakers(node));
             story.step("The connections", () -> {
-                Check.equal("broken connections", List.of(), users.broken());
-                Check.that(users.nothingMoved(), "every address where it was", users.entries());
-                return users + "; no address has moved";
+                Check.equal("broken connections", List.of(), clients.broken());
+                Check.that(clients.noIpMoved(), "every IP on its original node", clients.announcers());
+                return clients + "; no address has moved";
             });
         }
     }
 
-    private StayingUsers connect(Cluster cluster, Installation installation) {
+    private LongLivedClients connect(Cluster cluster, Installation installation) {
         return story.step(
                 "Connect clients through one IP on each node; each sends a request every second",
-                () -> StayingUsers.connect(cluster, installation),
-                StayingUsers::toString);
+                () -> LongLivedClients.connect(cluster, installation),
+                LongLivedClients::toString);
     }
 
     private void drain(Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
-        lossless("kubectl drain " + node.name() + ", which announces", () -> disturbances.drain(node));
-        lossless("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
+        runLosslessStep("kubectl drain " + node.name() + ", which announces", () -> disturbances.drain(node));
+        runLosslessStep("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
         ClusterNode next = disturbances.announcer();
         story.step("The controller moves to " + next.name() + ", which announces", () -> {
             disturbances.moveController(next);
             return "controller and announcing speaker on " + next.name();
         });
-        lossless("kubectl drain " + next.name() + ", with the controller on it", () -> disturbances.drain(next));
-        lossless("kubectl uncordon " + next.name(), () -> disturbances.uncordon(next));
+        runLosslessStep("kubectl drain " + next.name() + ", with the controller on it", () -> disturbances.drain(next));
+        runLosslessStep("kubectl uncordon " + next.name(), () -> disturbances.uncordon(next));
     }
 
     private void cutPower(Cluster cluster, Installation installation, Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
-        try (StayingUsers users = connect(cluster, installation)) {
-            story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), Tour::tell);
-            Map<String, ClusterNode> entries = users.entries();
+        try (LongLivedClients clients = connect(cluster, installation)) {
+            story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
+            Map<String, ClusterNode> announcers = clients.announcers();
             // Requests may fail here, because Kubernetes routes to the node's Pods shortly before they run.
-            story.step("Restore the power", () -> disturbances.powerOn(node), Tour::tell);
+            story.step("Restore the power", () -> disturbances.powerOn(node), ClusterDemo::describe);
             story.step("The connections", () -> {
-                Check.equal("broken connections elsewhere", List.of(), users.brokenElsewhere(node));
-                Check.equal("where the addresses are", entries, users.entries());
-                return users.broken().size() + " broke, all through " + node.name() + "; no address has moved back";
+                Check.equal("broken connections elsewhere", List.of(), clients.brokenOnOtherNodes(node));
+                Check.equal("the announcing nodes", announcers, clients.announcers());
+                return clients.broken().size() + " broke, all through " + node.name() + "; no address has moved back";
             });
         }
     }
 
     private void uninstall(Installation installation, Disturbances disturbances) {
-        String before = installation.kept();
-        story.step("helm uninstall", disturbances::uninstall, Tour::tell);
+        String before = installation.describePreservedState();
+        story.step("helm uninstall", disturbances::uninstall, ClusterDemo::describe);
         story.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
-            Check.equal("what is kept", before, installation.kept());
+            Check.equal("the preserved objects", before, installation.describePreservedState());
             return before;
         });
     }
 
-    private void lossless(String title, Supplier<Disturbance> deed) {
+    private void runLosslessStep(String title, Supplier<Disturbance> operation) {
         story.step(
                 title,
                 () -> {
-                    Disturbance seen = deed.get();
-                    Check.that(seen.lostNothing(), "no request without an answer", seen);
+                    Disturbance seen = operation.get();
+                    Check.that(seen.lostNothing(), "no failed request", seen);
                     return seen;
                 },
-                Tour::tell);
+                ClusterDemo::describe);
     }
 
-    private static String tell(Disturbance seen) {
+    private static String describe(Disturbance seen) {
         return seen + "; took " + Durations.seconds(seen.took());
     }
 

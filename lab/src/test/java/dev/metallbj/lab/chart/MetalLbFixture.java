@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Simulates a MetalLB installation: the objects of its chart or manifests, and its controller's writes. */
-final class MetalLb {
+final class MetalLbFixture {
     private static final Path RESOURCES = ProjectFiles.get("lab/src/test/resources/dev/metallbj/lab/chart");
 
     /** The field manager of MetalLB's controller. */
     private static final String MANAGER = "controller";
 
-    private MetalLb() {}
+    private MetalLbFixture() {}
 
     /**
      * Writes a chart with MetalLB's layout.
@@ -35,17 +35,17 @@ final class MetalLb {
         try {
             Path chart = Files.createDirectories(folder.resolve("original-" + version));
             Path templates = Files.createDirectories(chart.resolve("templates"));
-            Path definitions = Files.createDirectories(chart.resolve("files/crds"));
+            Path crds = Files.createDirectories(chart.resolve("files/crds"));
             Path source = RESOURCES.resolve("metallb-release");
             Files.writeString(
                     templates.resolve("release.yaml"), Files.readString(source.resolve("templates/release.yaml")));
             Files.writeString(
                     chart.resolve("Chart.yaml"),
                     Files.readString(source.resolve("Chart.yaml")).replace("0.14.5", version));
-            for (Path file : definitionFiles()) {
+            for (Path file : crdFiles()) {
                 String name = file.getFileName().toString();
                 if (unknown.stream().noneMatch(plural -> name.startsWith(plural + "."))) {
-                    Files.writeString(definitions.resolve(name), definition(file));
+                    Files.writeString(crds.resolve(name), readCrd(file));
                 }
             }
             return chart.toString();
@@ -58,8 +58,8 @@ final class MetalLb {
     static String manifests(Path folder) {
         try {
             List<String> documents = new ArrayList<>();
-            for (Path file : definitionFiles()) {
-                documents.add(definition(file));
+            for (Path file : crdFiles()) {
+                documents.add(readCrd(file));
             }
             documents.add(Files.readString(RESOURCES.resolve("metallb-manifests.yaml")));
             return Files.writeString(folder.resolve("metallb-native.yaml"), String.join("\n---\n", documents))
@@ -72,7 +72,7 @@ final class MetalLb {
     /**
      * Simulates the start of MetalLB's controller, which creates the gossip key and injects the webhooks' CA bundle.
      */
-    static void controllerStarts(ChartCluster cluster) {
+    static void runControllerOnce(ChartCluster cluster) {
         cluster.server()
                 .manifests()
                 .applyText("{apiVersion: v1, kind: Secret, metadata: {name: memberlist}}", SYSTEM, Map.of());
@@ -111,7 +111,7 @@ final class MetalLb {
      * Reuses this project's CRDs, which preserve unknown fields, and adds MetalLB's conversion webhook with its
      * placeholder certificate.
      */
-    private static String definition(Path file) throws IOException {
+    private static String readCrd(Path file) throws IOException {
         String text = Files.readString(file);
         return file.getFileName().toString().startsWith("bgppeers.")
                 ? text.replace(
@@ -129,7 +129,7 @@ final class MetalLb {
                 : text;
     }
 
-    private static List<Path> definitionFiles() throws IOException {
+    private static List<Path> crdFiles() throws IOException {
         try (Stream<Path> files = Files.list(ProjectFiles.get("crds/manifests"))) {
             return files.sorted().toList();
         }
