@@ -29,13 +29,13 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Fixed, so that two builds of one commit make the same jars. -->
+    <!-- A fixed timestamp makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <fabric8.version>7.8.0</fabric8.version>
-    <!-- Newer than the client's own: CVE-2026-54515. -->
+    <!-- Overrides the Kubernetes client's version to fix CVE-2026-54515. -->
     <jackson.version>2.21.9</jackson.version>
-    <!-- The newest CRD generator that is published whole; used at build and test time only. -->
+    <!-- The latest CRD generator whose artifacts are all published. It is used only at build and test time. -->
     <fabric8.generator.version>7.6.1</fabric8.generator.version>
     <unused.models.scope>test</unused.models.scope>
     <josdk.version>5.2.3</josdk.version>
@@ -54,7 +54,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
-    <!-- More than half of a compilation's time. Who only wants the programs leaves it out: -Danalysis=-Xdiags:compact. -->
+    <!-- The analysis takes more than half of the compile time. To skip it, pass -Danalysis=-Xdiags:compact. -->
     <analysis>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:AddNullMarkedToClass:OFF</analysis>
 
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist/${dist.name}</dist.dir>
@@ -68,7 +68,7 @@
     <!-- The launcher for exec-maven-plugin. -->
     <java.launcher>${java.home}/bin/java</java.launcher>
 
-    <!-- Both programs and all tests call native code: JNA for libpcap, java.lang.foreign for the rest. -->
+    <!-- The components and the tests call native code: JNA for libpcap, and java.lang.foreign for the rest. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Xmx1g</test.jvm.flags>
   </properties>
 
@@ -185,13 +185,15 @@
         <artifactId>testcontainers-k3s</artifactId>
         <version>${testcontainers.version}</version>
       </dependency>
-      <!-- In the version that Micrometer brings of the other parts. -->
+      <!-- Matches the version of the other Prometheus artifacts that Micrometer depends on. -->
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>1.7.0</version>
       </dependency>
-      <!-- The largest models that the programs do not use: the directory of each jar on the class path stays in the heap. -->
+      <!--
+        The largest models that the components do not use. The index of every jar on the class path stays in the heap.
+      -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-model-admissionregistration</artifactId>
@@ -269,14 +271,20 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- One jar names the others in a fixed order: an AOT cache needs the same class path every time. -->
+                <!--
+                  The manifest lists the other jars in a fixed order, because an AOT cache needs an identical class
+                  path.
+                -->
                 <addClasspath>true</addClasspath>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
           </configuration>
         </plugin>
-        <!-- target/dist/NAME: start script and jars. A program's pom names it and adds the plugin. -->
+        <!--
+          Assembles the start scripts and jars in target/dist/NAME. Each component's pom sets the name and adds the
+          plugin.
+        -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
@@ -345,7 +353,7 @@
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
-        <!-- `make image`: what libraries are in the image. image/sbom.sh adds the JDK and Debian's packages. -->
+        <!-- `make image`: lists the image's libraries. image/sbom.sh adds the JDK and the Debian packages. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -388,7 +396,7 @@
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-path,-requires-automatic,-restricted</arg>
             <arg>-Werror</arg>
             <arg>${analysis}</arg>
-            <!-- It ends before C2 would pay. -->
+            <!-- The compiler exits before C2 would pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -515,7 +523,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Vectors stand beside the checkout by default; -Dvectors=DIR names another folder. -->
+    <!-- The test vectors are next to the checkout by default. -Dvectors=DIR selects another directory. -->
     <profile>
       <id>vectors-default</id>
       <activation>

@@ -10,7 +10,7 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>metallb-controller</artifactId>
-  <description>Gives Services their addresses.</description>
+  <description>Assigns IPs to Services.</description>
 
   <properties>
     <dist.name>controller</dist.name>
@@ -35,7 +35,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Makes and reads certificates as others do. -->
+    <!-- Creates and parses certificates independently of the controller's code. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

@@ -46,7 +46,7 @@
             </goals>
             <phase>none</phase>
             <configuration>
-              <!-- The JDK that Maven runs on; make runs it on 25. -->
+              <!-- The JDK that Maven runs on, which is version 25 under make. -->
               <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <arguments>

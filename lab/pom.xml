@@ -15,7 +15,9 @@
   <properties>
     <unused.models.scope>compile</unused.models.scope>
     <dist.dir>${project.build.directory}/lab</dist.dir>
-    <!-- A training run costs 35 CPU-seconds, and a program that starts with its AOT cache spares one: worth it for all tests, not for a few. -->
+    <!--
+      Training costs 35 CPU seconds and saves one for each component start, so it pays off only for a full test run.
+    -->
     <training.skip>true</training.skip>
     <!-- Integration tests mostly wait, so several JVMs share the machine. -->
     <integration.forks>3</integration.forks>
@@ -49,7 +51,7 @@
 
   <build>
     <plugins>
-      <!-- JMH writes the loops around its benchmarks. What is generated lies below target, where error_prone and NullAway do not look. -->
+      <!-- Generates JMH's benchmark code under target, which Error Prone and NullAway skip. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -68,7 +70,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
-      <!-- An AOT cache ends with the jars that it was made of; the start script would leave it alone and the program warn. -->
+      <!--
+        Deletes AOT caches that are older than their jars. The start script would ignore them and the component would
+        log a warning.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -113,7 +118,9 @@
           </execution>
         </executions>
       </plugin>
-      <!-- `make test` and `make dist` train: the lab starts programs hundreds of times. -->
+      <!--
+        `make test` and `make dist` build the AOT caches, because the lab starts the components hundreds of times.
+      -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -130,7 +137,7 @@
               <classpathScope>compile</classpathScope>
               <commandlineArgs>${lab.jvm.flags} -classpath %classpath dev.metallbj.lab.training.Training</commandlineArgs>
               <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-              <!-- Without the caches everything works too, only slower; what is missing has been printed. -->
+              <!-- Exit code 2 means that a prerequisite is missing. The components then only start more slowly. -->
               <successCodes>
                 <successCode>0</successCode>
                 <successCode>2</successCode>

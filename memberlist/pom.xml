@@ -10,7 +10,7 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>metallb-memberlist</artifactId>
-  <description>Who is alive in a group, by gossip, in the protocol of hashicorp/memberlist.</description>
+  <description>Gossip-based group membership, compatible with hashicorp/memberlist.</description>
 
   <properties>
     <simulation.skip>true</simulation.skip>
@@ -49,7 +49,7 @@
             <phase>process-test-classes</phase>
             <configuration>
               <skip>${simulation.skip}</skip>
-              <!-- The JDK that Maven runs on; make runs it on 25. -->
+              <!-- The JDK that Maven runs on, which is version 25 under make. -->
               <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <commandlineArgs>-XX:+UseSerialGC -classpath %classpath dev.metallbj.memberlist.simulation.SimulationTables ${simulation.args}</commandlineArgs>

@@ -10,7 +10,7 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>metallb-runtime</artifactId>
-  <description>What both programs need and is nobody's core: command line, logs, metrics, Kubernetes client.</description>
+  <description>Infrastructure shared by the controller and the speaker: command line, logs, metrics, Kubernetes client.</description>
 
   <dependencies>
     <dependency>
@@ -35,7 +35,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <exclusions>
-        <!-- Protobuf: metrics are served as text. -->
+        <!-- Excludes Protobuf support, because metrics are served as text. -->
         <exclusion>
           <groupId>io.prometheus</groupId>
           <artifactId>prometheus-metrics-exposition-formats</artifactId>

@@ -10,7 +10,7 @@
     <version>0.2.0</version>
   </parent>
   <artifactId>metallb-speaker</artifactId>
-  <description>Answers ARP for the addresses of Services.</description>
+  <description>Announces the IPs of Services with ARP, NDP and BGP.</description>
 
   <properties>
     <dist.name>speaker</dist.name>

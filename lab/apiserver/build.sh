@@ -18,14 +18,14 @@ programs=(etcd kube-apiserver kubectl)
 where=
 case "${1:-}" in
   --nodes)
-    [ "$version" = "$pinned" ] || { echo "$0: a cluster with nodes is made of Kubernetes $pinned only, and KUBERNETES is $version" >&2; exit 2; }
+    [ "$version" = "$pinned" ] || { echo "$0: --nodes supports only Kubernetes $pinned, but KUBERNETES is $version" >&2; exit 2; }
     programs+=(kube-controller-manager kube-scheduler kubelet kube-proxy)
     shift
     ;;
   --where) where=yes; shift ;;
 esac
 if ! [[ $version =~ ^1\.([0-9]+)\.[0-9]+$ ]]; then
-  echo "$0: KUBERNETES=$KUBERNETES: must be a release with all three numbers, such as $pinned" >&2
+  echo "$0: KUBERNETES=$KUBERNETES: must be a full release version, such as $pinned" >&2
   exit 2
 fi
 minor=${BASH_REMATCH[1]}
@@ -36,7 +36,7 @@ complete() { # complete DIR PROGRAM...
   for program in "${@:2}"; do [ -x "$1/$program" ] || return 1; done
 }
 
-# Says every 10 s how long a build takes. Starts no process that could outlive it and keep the lock or a pipe.
+# Prints the elapsed time every 10 s. It starts no child process, which could outlive it and hold the lock or a pipe.
 tick() { # tick START
   exec 9>&- >&2
   local never
@@ -54,13 +54,13 @@ build() { # build PROGRAM PACKAGE
   go build -trimpath -tags "$tags" -ldflags "-s -w $flags" -o "$dir/.$1.$$" "$2"
   kill "$ticker"
   trap - EXIT
-  mv "$dir/.$1.$$" "$dir/$1" # whole or not at all, also after Ctrl-C
+  mv "$dir/.$1.$$" "$dir/$1" # atomic, so that Ctrl-C leaves no partial binary
   printf 'built %s in %d s\n' "$1" $((SECONDS - start)) >&2
 }
 
-# Makes the module that another version is built from: every dependency, etcd among them, as Kubernetes' own go.mod has it. That one
-# finds Kubernetes' libraries in a folder of its repository; the proxy serves them one by one, 1.30.14 as v0.30.14.
-make_module() { # make_module FOLDER
+# Creates the Go module for another Kubernetes version, with the dependencies of its own go.mod, including etcd. That
+# file points at staging directories, so they are replaced with the published modules (v0.30.14 for 1.30.14).
+make_module() { # make_module DIR
   (cd / && go mod download "k8s.io/kubernetes@v$version")
   local source
   source=$(go env GOMODCACHE)/k8s.io/kubernetes@v$version
@@ -70,7 +70,7 @@ make_module() { # make_module FOLDER
   sed -e 's,^module .*,module metallb-java/lab/apiserver,' -e "s,=> ./staging/src/\(.*\),=> \1 v0.${version#1.}," "$source/go.mod" >"$1/go.mod"
   echo "require k8s.io/kubernetes v$version" >>"$1/go.mod"
   cat "$source/go.sum" >"$1/go.sum"
-  # Not every proxy has v0.25.16 of this library, which is some constants and helpers.
+  # Some Go proxies lack v0.25.16 of this library, which contains only constants and helpers.
   [ "$version" != 1.25.16 ] || go mod edit -replace=k8s.io/cluster-bootstrap=k8s.io/cluster-bootstrap@v0.25.8 "$1/go.mod"
 }
 
@@ -98,9 +98,9 @@ command -v go >/dev/null || {
   exit 2
 }
 echo "Compiling Kubernetes $version into $dir (about 10 minutes)" >&2
-rm -f "$dir"/.*.[0-9]* # parts of a build that was killed
+rm -f "$dir"/.*.[0-9]* # left by an interrupted build
 flags=
-for package in component-base/version client-go/pkg/version; do # older servers take the second for theirs
+for package in component-base/version client-go/pkg/version; do # older servers report the second one
   flags="$flags -X k8s.io/$package.gitVersion=v$version -X k8s.io/$package.gitMajor=1 -X k8s.io/$package.gitMinor=$minor"
 done
 tags=
@@ -109,8 +109,8 @@ if [ "$version" != "$pinned" ]; then
   dir=$(cd "$dir" && pwd)
   make_module "$dir/module"
   cd "$dir/module"
-  tags=providerless # up to 1.30 the libraries of four clouds would take most of the time
-  GOFLAGS=-mod=mod # adds the sums of those libraries, as the checksum database has them
+  tags=providerless # up to 1.30, the cloud provider libraries would dominate the build time
+  GOFLAGS=-mod=mod # adds the replaced modules' sums from the checksum database
 fi
 for program in "${programs[@]}"; do
   case "$program" in

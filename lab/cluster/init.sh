@@ -1,14 +1,16 @@
 #!/usr/bin/env bash
-# What runs inside a node, below its process 1: mounts, containerd, the images, kubelet, kube-proxy. Ends when one of these ends.
+# Boots a node under its PID 1: mounts file systems, imports images, and runs containerd, kubelet and kube-proxy. It
+# exits when one of these daemons exits.
 #
-# NODE_NAME NODE_IP     of the node
-# NODE_FOLDER           for data and logs; has kubelet.kubeconfig and kube-proxy.kubeconfig once the API server is there
-# NODE_IMAGES           image archives, with blanks between
-# REGISTRY              host and port of a registry without TLS, should there be one
-# POD_RANGE POD_GATEWAY of the node's pods
-# POD_RANGES            of all nodes' pods
-# POD_DESTINATIONS      everything, in their family: where their default route leads
-# KUBERNETES_PROGRAMS   folder with kubelet and kube-proxy
+# Environment:
+#   NODE_NAME, NODE_IP      the node's name and address
+#   NODE_FOLDER             the directory for data and logs; the lab adds the kubeconfigs once the API server is up
+#   NODE_IMAGES             space-separated image archives
+#   REGISTRY                the host and port of an optional registry without TLS
+#   POD_RANGE, POD_GATEWAY  this node's Pod range and gateway
+#   POD_RANGES              the range that covers the Pods of all nodes
+#   POD_DESTINATIONS        the destination of the Pods' default route
+#   KUBERNETES_PROGRAMS     the directory with kubelet and kube-proxy
 set -euo pipefail
 cd "$NODE_FOLDER"
 
@@ -31,7 +33,7 @@ mount_cgroup_v2() {
   sed -E 's/[^ ]+/+&/g' /sys/fs/cgroup/cgroup.controllers >/sys/fs/cgroup/cgroup.subtree_control
 }
 
-# The host's files are seen, but nothing that a node writes leaves its folder.
+# The node sees the host's files, but writes only to its own directory and to private tmpfs mounts.
 mount_filesystems() {
   local mount_cgroups=mount_cgroup_v1
   [ ! -e /sys/fs/cgroup/cgroup.controllers ] || mount_cgroups=mount_cgroup_v2
@@ -44,16 +46,17 @@ mount_filesystems() {
   mount --make-rshared /
 }
 
-# A restart of the machine would end the Pods' networks too. Here old connections keep them for a while, and they would go on to answer for their addresses.
-remove_pods_interfaces() {
+# A real reboot destroys the Pods' network namespaces. Here, old connections keep them alive for a while, and they would
+# continue to reply for their addresses.
+remove_pod_interfaces() {
   local interface
   for interface in /sys/class/net/veth* /sys/class/net/cni0; do
     [ ! -e "$interface" ] || ip link delete "$(basename "$interface")"
   done
 }
 
-# kubelet sets these for the whole machine. Here it sets a copy.
-keep_machine_settings() {
+# The kubelet sets these host-wide sysctls, so bind-mount copies over them.
+protect_host_sysctls() {
   local key
   for key in vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops kernel/keys/root_maxkeys kernel/keys/root_maxbytes; do
     cat "/proc/sys/$key" >"sysctl-${key//\//-}"
@@ -73,7 +76,7 @@ state = "/run/containerd"
 [plugins."io.containerd.grpc.v1.cri"]
   sandbox_image = "localhost/metallb-java-lab/pause:1"
   registry.config_path = "$NODE_FOLDER/registries"
-  # Without CAP_SYS_RESOURCE a score cannot be lowered.
+  # Lowering an OOM score needs CAP_SYS_RESOURCE.
   restrict_oom_score_adj = true
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "/usr/lib/cni"
@@ -108,7 +111,8 @@ END
   ]
 }
 END
-  # Nothing listens at the DNS server's address: a look-up is refused at once. Images that were evicted could not be pulled again.
+  # Nothing listens at the DNS address, so lookups fail fast. Image garbage collection is off, because the images cannot
+  # be pulled again.
   cat >kubelet.yaml <<END
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
@@ -155,14 +159,14 @@ await_file() { until [ -s "$1" ]; do sleep 0.05; done; }
 
 hostname "$NODE_NAME"
 mount_filesystems
-remove_pods_interfaces
-keep_machine_settings
+remove_pod_interfaces
+protect_host_sysctls
 write_configuration
 containerd --config containerd.toml >>containerd.log 2>&1 &
 programs=($!)
-# kubelet ends where it finds no runtime; nobody would start it again here.
+# Wait for containerd, because the kubelet exits without a runtime and nothing restarts it here.
 until ctr version >/dev/null 2>&1; do
-  kill -0 "${programs[0]}" 2>/dev/null || { echo "containerd has ended; its log is in $NODE_FOLDER"; exit 1; }
+  kill -0 "${programs[0]}" 2>/dev/null || { echo "containerd has exited; its log is in $NODE_FOLDER"; exit 1; }
   sleep 0.05
 done
 import_images || { echo "images could not be imported:"; tail -n 5 images.log; } &
@@ -174,4 +178,4 @@ await_file kube-proxy.kubeconfig
 "$KUBERNETES_PROGRAMS/kube-proxy" --config=kube-proxy.yaml >>kube-proxy.log 2>&1 &
 programs+=($!)
 wait -n "${programs[@]}" || true
-echo "one of the node's programs has ended; their logs are in $NODE_FOLDER"
+echo "one of the node's daemons has exited; their logs are in $NODE_FOLDER"

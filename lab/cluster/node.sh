@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Becomes a node of the cluster on one machine: joins the node's cgroups, then runs init.sh in namespaces of its own.
-# Everything of the node ends with this process, at once: killing it is a power cut.
+# Starts a node of the local cluster: joins the node's cgroups, then runs init.sh in new namespaces. Killing this
+# process immediately ends everything on the node, like a power failure.
 #
-# NODE_NETNS     file of the node's network namespace
-# NODE_CGROUP    name of the node's group in each cgroup hierarchy; they exist
-# and what init.sh needs
+# Environment, in addition to that of init.sh:
+#   NODE_NETNS   the file of the node's network namespace
+#   NODE_CGROUP  the name of the node's existing cgroup in each hierarchy
 set -euo pipefail
 if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
   # A v2 cgroup that enables controllers for its children cannot contain processes. So each boot gets a new cgroup as
@@ -20,7 +20,7 @@ else
   done
   in_cgroup_namespace=(unshare --cgroup)
 fi
-# nsenter and not "ip netns exec", which would hide /sys/fs/cgroup.
+# Use nsenter, because "ip netns exec" would hide /sys/fs/cgroup.
 exec "${in_cgroup_namespace[@]}" nsenter --net="$NODE_NETNS" \
   unshare --mount --uts --ipc --pid --fork --kill-child=SIGKILL --mount-proc \
   tini-static -- "$(dirname "${BASH_SOURCE[0]}")/init.sh"

@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
-# Makes a chart repository: DIR/metallb-VERSION.tgz and DIR/index.yaml, to be served by any web server.
-# IMAGE (repository:tag, or repository alone) becomes the default of image.repository and image.tag; VERSION that of the chart.
-# PROCESSORS="amd64 arm64" in the environment says what IMAGE is made for: with it no program goes to a node with another processor.
+# Creates a chart repository that any web server can serve: DIR/metallb-VERSION.tgz and DIR/index.yaml.
+#
+# Usage: [PROCESSORS="amd64 arm64"] lab/helm/repository.sh DIR [IMAGE] [VERSION]
+#   IMAGE       the default of image.repository and image.tag, as repository or repository:tag
+#   VERSION     the chart version
+#   PROCESSORS  the CPU architectures that IMAGE supports; Pods are not scheduled on nodes with other ones
 set -euo pipefail
 [ $# -ge 1 ] || { echo "usage: [PROCESSORS=\"amd64 arm64\"] $0 DIR [IMAGE] [VERSION]" >&2; exit 2; }
 dir=$1 image=${2:-} version=${3:-}
-read -rd '' -a processors <<<"${PROCESSORS:-}" || true # its end is no error
+read -rd '' -a processors <<<"${PROCESSORS:-}" || true # read returns 1 at the end of the input
 for processor in "${processors[@]}"; do
   case "$processor" in
     386 | amd64 | arm | arm64 | loong64 | mips64le | ppc64le | riscv64 | s390x) ;;
@@ -28,9 +31,9 @@ export HELM_CACHE_HOME=$copy/cache HELM_CONFIG_HOME=$copy/config HELM_DATA_HOME=
 cp -r "$root/helm/metallb" "$copy/metallb"
 if [ -n "$image" ]; then
   repository=$image tag=
-  # A colon after the last slash begins the tag; one before it belongs to a port.
+  # A colon after the last slash starts the tag. An earlier one belongs to a port.
   case "${image##*/}" in
-    *@*) ;; # a digest stands for the tag
+    *@*) ;; # a digest replaces the tag
     *:*) repository=${image%:*} tag=${image##*:} ;;
   esac
   sed -i -e "s|^  repository: localhost/metallb-java$|  repository: $repository|" -e "0,/^  tag: \"\"$/s||  tag: \"$tag\"|" "$copy/metallb/values.yaml" \
@@ -43,4 +46,4 @@ fi
 mkdir -p "$dir"
 "$helm" package "$copy/metallb" --destination "$dir" ${version:+--version "$version"} >/dev/null
 "$helm" repo index "$dir"
-echo "$dir: $(cd "$dir" && ls -- *.tgz | tr '\n' ' ')and index.yaml; serve the folder, then: helm repo add metallb URL"
+echo "$dir: $(cd "$dir" && ls -- *.tgz | tr '\n' ' ')and index.yaml; serve the directory, then: helm repo add metallb URL"

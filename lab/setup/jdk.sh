@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the home of a JDK 25 or later: $JAVA_HOME, the one on PATH, or the first below the usual folders.
+# Prints the home of a JDK 25 or later: $JAVA_HOME, the one on the PATH, or the first one in the usual directories.
 set -u
 
 is_jdk25() { # is_jdk25 HOME
@@ -26,5 +26,5 @@ for home in /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.sdkman/candidates/java
     exit
   fi
 done
-echo "no JDK 25 found: set JAVA_HOME to one (looked at \$JAVA_HOME, javac on PATH and /usr/lib/jvm)" >&2
+echo "no JDK 25 found: set JAVA_HOME to one (checked \$JAVA_HOME, javac on PATH and /usr/lib/jvm)" >&2
 exit 2

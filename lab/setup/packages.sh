@@ -40,7 +40,7 @@ is_present() { # is_present COMMAND-OR-LIBRARY
 
 installed_packages() { dpkg-query --show --showformat='${db:Status-Status} ${binary:Package}\n' | sed -n 's/^installed //p' | sort; }
 
-# Debian enables a package's services, so that they would run after the next boot. This also works without a running systemd.
+# Debian enables a package's services, so they would run after the next boot. This also works without a running systemd.
 disable_services() { # disable_services PACKAGE...
   local file
   while read -r file; do

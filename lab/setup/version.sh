@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the project's version, which stands in the top pom.xml. With VERSION it becomes the project's, wherever Maven and Helm want it written.
+# Prints the project's version from the root pom.xml. With VERSION, it sets the version in all Maven and Helm files.
 #
 # Usage: lab/setup/version.sh [VERSION]
 set -euo pipefail
@@ -9,7 +9,7 @@ if [ $# -eq 0 ]; then
   echo "$version"
   exit
 fi
-[[ $1 =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || { echo "VERSION=$1: three numbers are wanted, as 1.2.3 or 1.2.3-rc.1" >&2; exit 2; }
+[[ $1 =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || { echo "VERSION=$1: must be a semantic version, such as 1.2.3 or 1.2.3-rc.1" >&2; exit 2; }
 poms=(pom.xml)
 while read -r module; do poms+=("$module/pom.xml"); done < <(sed -n 's:^ *<module>\(.*\)</module>$:\1:p' pom.xml)
 sed -i "0,/<version>${version//./\\.}</s//<version>$1</" "${poms[@]}"

@@ -1,52 +1,55 @@
 #!/bin/bash
-# Runs what takes hours and writes the results to lab/soak/results.md. Arguments: beginnings of names in list.txt; none are all.
-# The output of each run is in target/soak/NAME.log.
+# Runs the soak tests in list.txt and writes their results to lab/soak/results.md. Each test's output goes to
+# target/soak/NAME.log.
+#
+# Usage: lab/soak/soak.sh [PREFIX...]
+#   PREFIX  selects the tests whose names start with it; default: all tests
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 page=lab/soak/results.md
 mkdir -p target/soak
 failed=0
 
-wanted() { # name, beginnings...
-  local name=$1 beginning
+is_selected() { # is_selected NAME [PREFIX...]
+  local name=$1 prefix
   shift
   (($# == 0)) && return 0
-  for beginning in "$@"; do
-    [[ $name == "$beginning"* ]] && return 0
+  for prefix in "$@"; do
+    [[ $name == "$prefix"* ]] && return 0
   done
   return 1
 }
 
 trim() { sed -E 's/^ +| +$//g' <<<"$1"; }
 
-# The section of one run: replaced if it is there, else added at the end.
-publish() { # name, text
+# Removes the test's previous section from the page and appends the new one.
+publish() { # publish NAME TEXT
   local rest
   rest=$(awk -v start="## $1" '$0 == start {skip = 1; next} /^## / {skip = 0} !skip' "$page")
   printf '%s\n\n## %s\n\n%s\n' "$rest" "$1" "$2" >"$page"
 }
 
-while IFS='|' read -r name what command; do
+while IFS='|' read -r name description command; do
   name=$(trim "$name")
   [[ -z $name || $name == \#* ]] && continue
-  wanted "$name" "$@" || continue
-  what=$(trim "$what")
+  is_selected "$name" "$@" || continue
+  description=$(trim "$description")
   command=$(trim "$command")
-  echo "$name: $what"
+  echo "$name: $description"
   start=$SECONDS
   if (eval "${command//\$MVN/$MVN}") >"target/soak/$name.log" 2>&1 </dev/null; then
-    outcome=held
+    outcome=passed
   else
     outcome="**failed**"
     failed=1
   fi
   took=$((SECONDS - start))
   results=$(sed -n 's/^.*soak: /- /p' "target/soak/$name.log")
-  echo "$name: $outcome after $((took / 60)) min $((took % 60)) s, see target/soak/$name.log"
-  publish "$name" "${what^}. Outcome: $outcome, after $((took / 60)) min $((took % 60)) s.
+  echo "$name: $outcome in $((took / 60)) min $((took % 60)) s, see target/soak/$name.log"
+  publish "$name" "${description^}. The test $outcome in $((took / 60)) min $((took % 60)) s.
 
 \`${command#\$MVN }\`
 
-${results:-nothing was printed}"
+${results:-The test printed no results.}"
 done <lab/soak/list.txt
 exit $failed

@@ -1,4 +1,4 @@
-{{- /* Roles for people. The roles of the controller and the speaker are in rbac.yaml. */ -}}
+{{- /* Roles for users. The roles of the controller and the speaker are in rbac.yaml. */ -}}
 {{- if .Values.rbac.create }}
 {{- $fullname := include "metallb.fullname" . }}
 # Adds read access to the built-in view, edit and admin roles. BGPPeers are omitted because they can hold passwords.

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Makes the images of the lab's own programs, without a registry: pause.tar and echo.tar (OCI archives) in the cache folder, again when
-# their sources change; prints the folder. Uses Go 1.24 or later from the PATH, or else from conda-forge.
+# Builds the lab's helper images without a registry, as the OCI archives pause.tar and echo.tar in the cache directory,
+# and prints that directory. It rebuilds them when their sources change. Uses Go 1.24 or later from the PATH or from
+# conda-forge.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 sources=$(cat go.mod build.sh ./*/main.go | sha256sum | cut -c1-12)
@@ -17,7 +18,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export CGO_ENABLED=0 GOFLAGS=-mod=readonly
 mkdir -p "$dir"
-for name in pause echo; do # echo last: it shows that both are there
+for name in pause echo; do # echo is last, because its archive marks the cache as complete
   go build -trimpath -ldflags '-s -w' -o "$work/$name" "./$name"
   go run ./archive "localhost/metallb-java-lab/$name:1" "$work/$name" "$work/$name.tar"
   mv "$work/$name.tar" "$dir/$name.tar"

@@ -48,7 +48,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: {name: {{ $prefix }}{{ $component }}, namespace: metallb-system}
 ---
-# MetalLB's own roles do not fit these programs.
+# MetalLB's own roles are not sufficient for this project's components.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: "{{ ternary "metallb" "metallb-system" $chart }}:{{ $component }}"}

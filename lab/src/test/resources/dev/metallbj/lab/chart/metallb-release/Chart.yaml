@@ -1,5 +1,5 @@
-# A release laid out as MetalLB's charts lay theirs out: the same names, kinds, labels and selectors, no keep policy on the CRDs. The
-# test adds files/crds, as many as that version has.
+# A chart with the names, kinds, labels and selectors of MetalLB's, and likewise without a keep policy on the CRDs.
+# The test adds the CRDs of the simulated version to files/crds.
 apiVersion: v2
 name: metallb
 version: 0.14.5
