@@ -63,7 +63,7 @@ data:
     - ^nodelocaldns.*
     - ^lxc.*
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -166,7 +166,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -421,7 +421,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -861,7 +861,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -939,7 +939,7 @@ spec:
                 description: The VRF name. Empty means the default VRF.
                 type: string
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1002,7 +1002,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1112,7 +1112,7 @@ spec:
                 - Unknown
                 - Valid
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1322,7 +1322,7 @@ spec:
         required:
         - spec
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1559,7 +1559,7 @@ spec:
             description: Not used.
             type: object
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -1644,7 +1644,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         x-kubernetes-preserve-unknown-fields: true
 ---
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

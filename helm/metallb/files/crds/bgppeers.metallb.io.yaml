@@ -1,4 +1,4 @@
-# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.
+# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

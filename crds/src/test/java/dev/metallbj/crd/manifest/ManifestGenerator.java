@@ -51,7 +51,7 @@ public final class ManifestGenerator {
             BGPSessionState.class);
 
     private static final String HEADER =
-            "# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.\n";
+            "# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.\n";
 
     private static final ObjectMapper YAML = new ObjectMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
