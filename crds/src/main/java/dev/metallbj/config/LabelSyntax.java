@@ -9,7 +9,9 @@ final class LabelSyntax {
 
     private LabelSyntax() {}
 
-    /** @throws InvalidTextException unless the key is {@code name} or {@code prefix/name}; the prefix is a DNS subdomain */
+    /**
+     * @throws InvalidTextException unless the key is a name with an optional DNS subdomain prefix
+     */
     static void checkKey(String key) throws InvalidTextException {
         int slash = key.indexOf('/');
         if (slash >= 0 && !isSubdomain(key.substring(0, slash))) {

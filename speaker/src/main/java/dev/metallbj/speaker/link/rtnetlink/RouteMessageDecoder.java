@@ -46,7 +46,7 @@ public final class RouteMessageDecoder {
 
     private static final int NDA_DST = 1;
     private static final int NDA_LLADDR = 2;
-    /** {@code NUD_REACHABLE}, {@code STALE}, {@code DELAY}, {@code PROBE} and {@code PERMANENT}: the states in which the MAC is known. */
+    /** The states with a known MAC: NUD_REACHABLE, STALE, DELAY, PROBE and PERMANENT. */
     private static final int NUD_WITH_MAC = 0x02 | 0x04 | 0x08 | 0x10 | 0x80;
 
     private RouteMessageDecoder() {}
