@@ -31,7 +31,7 @@ public record HomeNode(String name, long revision) {
         if (at < 0) {
             return Optional.of(new HomeNode(name, revision));
         }
-        long written = number(text, at + 1);
+        long written = parseRevision(text, at + 1);
         if (written < 0) {
             return Optional.empty();
         }
@@ -44,7 +44,7 @@ public record HomeNode(String name, long revision) {
     }
 
     /** Parses decimal digits. Returns -1 if there are other characters or the number does not fit in a long. */
-    private static long number(String text, int begin) {
+    private static long parseRevision(String text, int begin) {
         for (int i = begin; i < text.length(); i++) {
             if (text.charAt(i) < '0' || text.charAt(i) > '9') {
                 return -1;
@@ -52,7 +52,7 @@ public record HomeNode(String name, long revision) {
         }
         try {
             return Long.parseLong(text, begin, text.length(), 10);
-        } catch (NumberFormatException tooLongOrNone) {
+        } catch (NumberFormatException e) {
             return -1;
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HomeNodeTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
     private static final long SEED = Long.getLong("fuzz.seed", 518);
-    private static final String ODD = "az09@@.-+ _/A\t\u00a0\u200b\u0663\uff11\u00e9\u0000";
+    private static final String MUTATION_CHARACTERS = "az09@@.-+ _/A\t\u00a0\u200b\u0663\uff11\u00e9\u0000";
 
     @ParameterizedTest
     @CsvSource({
@@ -23,7 +23,7 @@ class HomeNodeTest {
         "' node-1@7\t',        node-1,          7",
         "node-1@0007,          node-1,          7",
     })
-    void isANodeAndSinceWhen(String annotation, String name, long revision) {
+    void parsesTheNodeAndRevision(String annotation, String name, long revision) {
         assertEquals(Optional.of(new HomeNode(name, revision)), HomeNode.parse(annotation, 5000));
     }
 
@@ -47,26 +47,26 @@ class HomeNodeTest {
                 "a node@1",
                 "a/b@1"
             })
-    void anythingElseNamesNone(String annotation) {
+    void rejectsMalformedValues(String annotation) {
         assertEquals(Optional.empty(), HomeNode.parse(annotation, 5000));
     }
 
     @Test
-    void aRevisionThatThisStoreHasNotReachedIsTheServicesOwn() {
+    void capsTheRevisionAtTheServicesResourceVersion() {
         assertEquals(Optional.of(new HomeNode("a", 5000)), HomeNode.parse("a@900000", 5000));
         assertEquals(Optional.of(new HomeNode("a", 900_000)), HomeNode.parse("a@900000", 0));
         assertEquals(Optional.of(new HomeNode("a", 0)), HomeNode.parse("a", 0));
     }
 
     @Test
-    void theTextDiffersWhereTheAnnotationIsToBeWrittenAnew() {
+    void theCanonicalFormIncludesAUsableRevision() {
         assertEquals("a@17", HomeNode.parse("a@17", 5000).orElseThrow().text());
         assertEquals("a@5000", HomeNode.parse("a", 5000).orElseThrow().text());
         assertEquals("a@5000", HomeNode.parse("a@900000", 5000).orElseThrow().text());
     }
 
     @Test
-    void whateverIsWrittenWhatIsReadComesBackAsItself() {
+    void parsedValuesSurviveARoundTrip() {
         Random random = new Random(SEED);
         int named = 0;
         for (int i = 0; i < INPUTS; i++) {
@@ -74,7 +74,9 @@ class HomeNodeTest {
             for (int changes = random.nextInt(4); changes > 0; changes--) {
                 int at = random.nextInt(text.length() + 1);
                 text.replace(at, Math.min(text.length(), at + random.nextInt(3)), "");
-                text.insert(Math.min(at, text.length()), ODD.charAt(random.nextInt(ODD.length())));
+                text.insert(
+                        Math.min(at, text.length()),
+                        MUTATION_CHARACTERS.charAt(random.nextInt(MUTATION_CHARACTERS.length())));
             }
             long revision = random.nextInt(3) * 3000L;
             Optional<HomeNode> home = HomeNode.parse(text.toString(), revision);
@@ -85,6 +87,6 @@ class HomeNodeTest {
                 assertEquals(home, HomeNode.parse(home.get().text(), revision));
             }
         }
-        assertTrue(named > INPUTS / 10 && named < INPUTS, "of " + INPUTS + " named a node " + named);
+        assertTrue(named > INPUTS / 10 && named < INPUTS, named + " of " + INPUTS + " inputs named a node");
     }
 }

@@ -53,7 +53,7 @@ public final class ApiServer implements AutoCloseable {
 
     private final Processes processes;
     private final Endpoint endpoint;
-    private final Path folder;
+    private final Path directory;
     private final String clusterIps;
     private final boolean kubelets;
     private final Map<String, TokenUser> users;
@@ -73,11 +73,11 @@ public final class ApiServer implements AutoCloseable {
         this.kubelets = builder.kubelets;
         this.users = Map.copyOf(builder.users);
         this.audited = builder.audited;
-        this.folder = Files.createDirectory(processes.run().folder().resolve("apiserver"));
+        this.directory = Files.createDirectory(processes.run().folder().resolve("apiserver"));
         this.binaries = Binaries.find();
         writeTokens();
-        AuditLog.writePolicy(folder);
-        ServiceAccountKeys.create(folder);
+        AuditLog.writePolicy(directory);
+        ServiceAccountKeys.create(directory);
     }
 
     public static Builder builder() {
@@ -194,11 +194,11 @@ public final class ApiServer implements AutoCloseable {
     public void rotateCa() throws IOException {
         closeClient();
         Files.delete(certificateFile());
-        Files.delete(folder.resolve("apiserver.key"));
+        Files.delete(directory.resolve("apiserver.key"));
     }
 
     private Path storeFolder() {
-        return folder.resolve("etcd");
+        return directory.resolve("etcd");
     }
 
     /** Returns whether the server currently reports that it is ready. */
@@ -251,12 +251,12 @@ public final class ApiServer implements AutoCloseable {
 
     /** Returns the PEM file that contains the server's CA certificate. The first start creates it. */
     public Path certificateFile() {
-        return folder.resolve("apiserver.crt");
+        return directory.resolve("apiserver.crt");
     }
 
     /** Returns the PEM key that signs service account tokens. */
     public Path serviceAccountKey() {
-        return folder.resolve("service-account.key");
+        return directory.resolve("service-account.key");
     }
 
     /** Applies manifests as the administrator. */
@@ -266,7 +266,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Returns a user's requests so far. The server must have been built with {@link Builder#audited}. */
     public List<AuditLog.Request> audit(String user) {
-        return AuditLog.read(folder, user);
+        return AuditLog.read(directory, user);
     }
 
     /** Counts a user's requests by verb and resource. */
@@ -356,11 +356,11 @@ public final class ApiServer implements AutoCloseable {
                 "--advertise-address=" + endpoint.advertisedAddress(),
                 "--secure-port=" + endpoint.port(),
                 // The server generates its certificate on the first start and then reuses it.
-                "--cert-dir=" + folder,
-                "--token-auth-file=" + folder.resolve("tokens.csv"),
+                "--cert-dir=" + directory,
+                "--token-auth-file=" + directory.resolve("tokens.csv"),
                 "--service-account-issuer=https://kubernetes.default.svc",
-                "--service-account-signing-key-file=" + folder.resolve("service-account.key"),
-                "--service-account-key-file=" + folder.resolve("service-account.pub"),
+                "--service-account-signing-key-file=" + directory.resolve("service-account.key"),
+                "--service-account-key-file=" + directory.resolve("service-account.pub"),
                 "--service-cluster-ip-range=" + clusterIps));
         arguments.addAll(
                 kubelets
@@ -379,7 +379,7 @@ public final class ApiServer implements AutoCloseable {
             arguments.add("--feature-gates=WatchList=false");
         }
         if (audited) {
-            arguments.addAll(AuditLog.arguments(folder));
+            arguments.addAll(AuditLog.arguments(directory));
         }
         if (endpoint.namespace().isEmpty()) {
             // A loopback address must not be in the Endpoints of the Service "kubernetes".
@@ -404,7 +404,7 @@ public final class ApiServer implements AutoCloseable {
     private void writeTokens() throws IOException {
         StringBuilder lines = new StringBuilder();
         users.values().forEach(user -> lines.append(user.tokenLine()));
-        Files.writeString(folder.resolve("tokens.csv"), lines);
+        Files.writeString(directory.resolve("tokens.csv"), lines);
     }
 
     private Path kubeconfig(String name, String server, String user) {
@@ -414,8 +414,8 @@ public final class ApiServer implements AutoCloseable {
     private Path writeAtomically(String name, String text) {
         try {
             // Replace the file atomically, because a running process may be reading it.
-            Path written = Files.writeString(Files.createTempFile(folder, name, ""), text);
-            return Files.move(written, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            Path written = Files.writeString(Files.createTempFile(directory, name, ""), text);
+            return Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(name + " could not be written", e);
         }

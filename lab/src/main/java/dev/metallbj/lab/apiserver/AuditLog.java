@@ -27,8 +27,8 @@ public final class AuditLog {
      */
     public record Request(String verb, String group, String resource, String name, int code) {}
 
-    static void writePolicy(Path folder) throws IOException {
-        Files.writeString(folder.resolve(POLICY), """
+    static void writePolicy(Path directory) throws IOException {
+        Files.writeString(directory.resolve(POLICY), """
                 apiVersion: audit.k8s.io/v1
                 kind: Policy
                 omitStages: [RequestReceived]
@@ -38,18 +38,18 @@ public final class AuditLog {
                 """);
     }
 
-    static List<String> arguments(Path folder) {
+    static List<String> arguments(Path directory) {
         return List.of(
-                "--audit-policy-file=" + folder.resolve(POLICY),
-                "--audit-log-path=" + folder.resolve(FILE),
+                "--audit-policy-file=" + directory.resolve(POLICY),
+                "--audit-log-path=" + directory.resolve(FILE),
                 "--audit-log-mode=blocking");
     }
 
-    static List<Request> read(Path folder, String user) {
+    static List<Request> read(Path directory, String user) {
         List<Request> requests = new ArrayList<>();
         ObjectMapper mapper = new ObjectMapper();
         try {
-            for (String line : Files.readAllLines(folder.resolve(FILE))) {
+            for (String line : Files.readAllLines(directory.resolve(FILE))) {
                 if (!line.contains(user)) {
                     continue; // skip other users' lines without the cost of parsing them
                 }

@@ -89,9 +89,9 @@ public final class Manifests {
     }
 
     /** Applies the CRDs in a directory's YAML files, and waits until they are established. */
-    public void installCrds(Path folder) {
+    public void installCrds(Path directory) {
         List<String> names = new ArrayList<>();
-        for (Path file : yamlFiles(folder)) {
+        for (Path file : yamlFiles(directory)) {
             apply(file, "default", Map.of())
                     .forEach(crd -> names.add(crd.getMetadata().getName()));
         }
@@ -112,13 +112,13 @@ public final class Manifests {
         }
     }
 
-    private static List<Path> yamlFiles(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> yamlFiles(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException(folder + " could not be read", e);
+            throw new UncheckedIOException(directory + " could not be read", e);
         }
     }
 

@@ -16,11 +16,11 @@ import java.util.Base64;
  * @param publicKey X.509 SubjectPublicKeyInfo
  */
 record ServiceAccountKeys(Path privateKey, Path publicKey) {
-    /** Generates a key pair in {@code folder}. */
-    static ServiceAccountKeys create(Path folder) throws IOException {
+    /** Generates a key pair in {@code directory}. */
+    static ServiceAccountKeys create(Path directory) throws IOException {
         KeyPair pair = generate();
-        ServiceAccountKeys keys =
-                new ServiceAccountKeys(folder.resolve("service-account.key"), folder.resolve("service-account.pub"));
+        ServiceAccountKeys keys = new ServiceAccountKeys(
+                directory.resolve("service-account.key"), directory.resolve("service-account.pub"));
         Files.writeString(keys.privateKey, pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
         Files.writeString(keys.publicKey, pem("PUBLIC KEY", pair.getPublic().getEncoded()));
         return keys;

@@ -47,9 +47,9 @@ public final class StoreCopy {
         }
     }
 
-    private static Stream<Path> listContents(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return List.copyOf(files.filter(file -> !file.equals(folder)).toList()).stream();
+    private static Stream<Path> listContents(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return List.copyOf(files.filter(file -> !file.equals(directory)).toList()).stream();
         }
     }
 }

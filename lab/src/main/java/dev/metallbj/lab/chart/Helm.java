@@ -77,7 +77,7 @@ public final class Helm {
         Answer answer = ask(arguments);
         if (answer.code != 0) {
             throw new IllegalStateException(
-                    "helm " + String.join(" ", arguments) + " ended with " + answer.code + ": " + answer.errors);
+                    "helm " + String.join(" ", arguments) + " exited with " + answer.code + ": " + answer.errors);
         }
         return answer.output;
     }
@@ -96,7 +96,7 @@ public final class Helm {
             process.getOutputStream().close();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IllegalStateException(argv + " did not end within " + TIMEOUT_SECONDS + " s");
+                throw new IllegalStateException(argv + " did not exit within " + TIMEOUT_SECONDS + " s");
             }
             return new Answer(process.exitValue(), Files.readString(output), Files.readString(errors));
         } catch (IOException e) {

@@ -30,15 +30,15 @@ public final class ClusterNode {
 
     private final Host host;
     private final Processes processes;
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
     private Child machine;
     private Instant poweredOnAt = Instant.EPOCH;
 
-    private ClusterNode(Host host, Processes processes, Path folder, Map<String, String> environment) {
+    private ClusterNode(Host host, Processes processes, Path directory, Map<String, String> environment) {
         this.host = host;
         this.processes = processes;
-        this.folder = folder;
+        this.directory = directory;
         this.environment = environment;
         this.machine = start();
     }
@@ -48,29 +48,29 @@ public final class ClusterNode {
      *
      * @param index the node's position, from 0
      * @param pods the Pod address plan
-     * @param programs the directory of the Kubernetes binaries
+     * @param binaries the directory of the Kubernetes binaries
      * @param images OCI archives, which are imported on each start
      */
     static ClusterNode start(
-            Host host, int index, PodNetwork pods, Processes processes, Path programs, List<Path> images) {
+            Host host, int index, PodNetwork pods, Processes processes, Path binaries, List<Path> images) {
         try {
-            Path folder = Files.createDirectory(processes.run().folder().resolve(host.name()));
+            Path directory = Files.createDirectory(processes.run().folder().resolve(host.name()));
             Map<String, String> environment = new HashMap<>();
             environment.put("NODE_NETNS", host.namespace().file().toString());
             environment.put("NODE_CGROUP", NodeCgroups.create(processes.run(), host.name()));
             environment.put("NODE_NAME", host.name());
             environment.put("NODE_IP", host.addresses().ip());
-            environment.put("NODE_FOLDER", folder.toString());
+            environment.put("NODE_FOLDER", directory.toString());
             environment.put("NODE_IMAGES", images.stream().map(Path::toString).collect(Collectors.joining(" ")));
             environment.put("REGISTRY", Registry.ADDRESS);
             environment.put("POD_RANGE", pods.range(index));
             environment.put("POD_GATEWAY", pods.gateway(index));
             environment.put("POD_RANGES", pods.ranges());
             environment.put("POD_DESTINATIONS", pods.defaultRoute());
-            environment.put("KUBERNETES_PROGRAMS", programs.toString());
-            return new ClusterNode(host, processes, folder, environment);
+            environment.put("KUBERNETES_PROGRAMS", binaries.toString());
+            return new ClusterNode(host, processes, directory, environment);
         } catch (IOException e) {
-            throw new UncheckedIOException("no folder for " + host, e);
+            throw new UncheckedIOException("no directory for " + host, e);
         }
     }
 
@@ -99,8 +99,8 @@ public final class ClusterNode {
     private void copyToNode(String name, Path file) {
         try {
             // Move the file atomically, because the node is polling for it.
-            Path copy = Files.copy(file, folder.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
-            Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            Path copy = Files.copy(file, directory.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(copy, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(name + " could not be copied to " + host, e);
         }
@@ -108,7 +108,7 @@ public final class ClusterNode {
 
     /** Returns the marker file that the node creates after it has imported all images. */
     private Path imagesImported() {
-        return folder.resolve("images-imported");
+        return directory.resolve("images-imported");
     }
 
     /** Waits until all images are imported. */
@@ -151,15 +151,15 @@ public final class ClusterNode {
      * @throws IllegalStateException if no process matches
      */
     public void signal(String word, Signal signal) {
-        List<ProcessId> programs = ProcessHandle.of(machine.pid()).stream()
+        List<ProcessId> matches = ProcessHandle.of(machine.pid()).stream()
                 .flatMap(ProcessHandle::descendants)
                 .filter(process -> commandLine(process.pid()).contains(word))
                 .flatMap(process -> ProcessId.of(process.pid()).stream())
                 .toList();
-        if (programs.isEmpty()) {
+        if (matches.isEmpty()) {
             throw new IllegalStateException("no process on " + this + " has \"" + word + "\" in its command line");
         }
-        programs.forEach(program -> program.signal(signal));
+        matches.forEach(process -> process.signal(signal));
     }
 
     private static String commandLine(long pid) {
@@ -186,7 +186,7 @@ public final class ClusterNode {
     String logTails() {
         StringBuilder tails = new StringBuilder(machine.logTail(5));
         for (String log : LOGS) {
-            Path file = folder.resolve(log);
+            Path file = directory.resolve(log);
             if (Files.exists(file)) {
                 tails.append("\nthe end of ").append(file).append(":\n").append(tail(file));
             }

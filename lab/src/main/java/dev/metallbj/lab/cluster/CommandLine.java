@@ -57,7 +57,8 @@ public final class CommandLine {
         }
         String printed = Files.readString(output);
         if (!ended || process.exitValue() != 0) {
-            String how = ended ? "ended with " + process.exitValue() : "did not end within " + limit.toSeconds() + " s";
+            String how =
+                    ended ? "exited with " + process.exitValue() : "did not exit within " + limit.toSeconds() + " s";
             throw new IllegalStateException("\"" + String.join(" ", argv) + "\" " + how + ":\n" + printed.trim());
         }
         return printed;

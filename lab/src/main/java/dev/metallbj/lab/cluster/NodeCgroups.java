@@ -42,7 +42,7 @@ final class NodeCgroups {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the cgroups of " + node + " could not be made", e);
+            throw new UncheckedIOException("the cgroups of " + node + " could not be created", e);
         }
         return name;
     }
@@ -56,9 +56,9 @@ final class NodeCgroups {
     private static List<Path> hierarchies() throws IOException {
         List<Path> hierarchies = new ArrayList<>();
         try (var folders = Files.newDirectoryStream(CgroupHierarchy.ROOT, Files::isDirectory)) {
-            for (Path folder : folders) {
-                if (Files.exists(folder.resolve("tasks"))) {
-                    hierarchies.add(folder);
+            for (Path directory : folders) {
+                if (Files.exists(directory.resolve("tasks"))) {
+                    hierarchies.add(directory);
                 }
             }
         }

@@ -37,10 +37,10 @@ public final class Registry {
         /** Tags, by name. */
         TAGS("_manifests/tags");
 
-        private final String folder;
+        private final String directory;
 
-        Part(String folder) {
-            this.folder = folder;
+        Part(String directory) {
+            this.directory = directory;
         }
     }
 
@@ -67,12 +67,12 @@ public final class Registry {
      */
     public static Registry start(Segment segment, Processes processes, List<String> users) {
         try {
-            Path folder = Files.createDirectory(processes.run().folder().resolve("registry"));
-            Path data = folder.resolve("data");
-            Path passwords = Files.write(folder.resolve("htpasswd"), users);
+            Path directory = Files.createDirectory(processes.run().folder().resolve("registry"));
+            Path data = directory.resolve("data");
+            Path passwords = Files.write(directory.resolve("htpasswd"), users);
             String access = users.isEmpty() ? "" : "auth: {htpasswd: {realm: lab, path: " + passwords + "}}\n";
             Path configuration = Files.writeString(
-                    folder.resolve("config.yml"),
+                    directory.resolve("config.yml"),
                     "version: 0.1\nstorage: {filesystem: {rootdirectory: " + data + "}}\nhttp: {addr: \"" + ADDRESS
                             + "\"}\n" + access);
             Child child = processes.start(Command.of(COMMAND, List.of(COMMAND, "serve", configuration.toString()))
@@ -86,7 +86,7 @@ public final class Registry {
             processes.run().onClose(relay);
             return new Registry(relay, data);
         } catch (IOException e) {
-            throw new UncheckedIOException("the registry's folder could not be made", e);
+            throw new UncheckedIOException("the registry's directory could not be created", e);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Registry {
     public List<String> stored(String repository, Part part) {
         String[] names = data.resolve("docker/registry/v2/repositories")
                 .resolve(repository)
-                .resolve(part.folder)
+                .resolve(part.directory)
                 .toFile()
                 .list();
         return names == null ? List.of() : Stream.of(names).sorted().toList();

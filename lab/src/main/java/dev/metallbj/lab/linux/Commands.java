@@ -67,7 +67,7 @@ public final class Commands {
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new CommandException(argv, "did not end within " + TIMEOUT_SECONDS + " s");
+                throw new CommandException(argv, "did not exit within " + TIMEOUT_SECONDS + " s");
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
@@ -77,7 +77,7 @@ public final class Commands {
         if (process.exitValue() != 0) {
             throw new CommandException(
                     argv,
-                    "ended with " + process.exitValue() + ": "
+                    "exited with " + process.exitValue() + ": "
                             + Files.readString(errors).trim());
         }
         return output;

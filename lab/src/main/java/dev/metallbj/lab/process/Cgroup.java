@@ -40,8 +40,8 @@ public final class Cgroup {
      */
     public static Cgroup create(Run run, String name, int milliCpu, long memoryBytes) {
         if (milliCpu < 10 || memoryBytes <= 0) {
-            throw new IllegalArgumentException("a limit is at least 10 thousandths of a CPU and one byte, not "
-                    + milliCpu + " and " + memoryBytes);
+            throw new IllegalArgumentException(
+                    "a limit is at least 10 millicores and one byte, not " + milliCpu + " and " + memoryBytes);
         }
         CgroupHierarchy.prepareRoot();
         Cgroup cgroup = new Cgroup("metallb-lab-" + run.id() + "-" + name);
@@ -57,7 +57,7 @@ public final class Cgroup {
             cgroup.writeQuota(milliCpu);
             cgroup.writeMemoryLimit(memoryBytes);
         } catch (IOException e) {
-            throw new UncheckedIOException("cgroup " + cgroup.name + " could not be made", e);
+            throw new UncheckedIOException("cgroup " + cgroup.name + " could not be created", e);
         }
         return cgroup;
     }

@@ -28,9 +28,9 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
      * @throws UncheckedIOException if the process has exited
      */
     public static ProcessUsage of(long pid) {
-        Path folder = Path.of("/proc", Long.toString(pid));
-        String memory = read(folder.resolve("smaps_rollup"));
-        String status = read(folder.resolve("status"));
+        Path directory = Path.of("/proc", Long.toString(pid));
+        String memory = read(directory.resolve("smaps_rollup"));
+        String status = read(directory.resolve("status"));
         return new ProcessUsage(
                 number(memory, "Rss:") * KIB,
                 number(memory, "Anonymous:") * KIB,
@@ -56,7 +56,7 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
                 waits.put(thread, number(read(thread.resolve("status")), "voluntary_ctxt_switches:"));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the threads of " + pid + " could not be read; has the process ended?", e);
+            throw new UncheckedIOException("the threads of " + pid + " could not be read; has the process exited?", e);
         }
         return waits;
     }
@@ -65,7 +65,7 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " could not be read; has the process ended?", e);
+            throw new UncheckedIOException(file + " could not be read; has the process exited?", e);
         }
     }
 

@@ -59,17 +59,17 @@ public final class Program {
         CONTROLLER("controller", "metallb-controller"),
         SPEAKER("speaker", "metallb-speaker");
 
-        private final String folder;
+        private final String directory;
         private final String script;
 
-        Kind(String folder, String script) {
-            this.folder = folder;
+        Kind(String directory, String script) {
+            this.directory = directory;
             this.script = script;
         }
 
         /** Returns the component's distribution directory, which may not be built yet. */
         public Path home() {
-            return ProjectFiles.dist().resolve(folder);
+            return ProjectFiles.dist().resolve(directory);
         }
 
         /**
@@ -82,7 +82,7 @@ public final class Program {
         }
 
         private Path startScript(Path dist) {
-            Path path = dist.resolve(folder).resolve("bin").resolve(script);
+            Path path = dist.resolve(directory).resolve("bin").resolve(script);
             if (!Files.isExecutable(path)) {
                 throw new IllegalStateException(path + " does not exist; build it with: make dist");
             }
@@ -256,7 +256,7 @@ public final class Program {
         OptionalInt code = child.exitCode();
         boolean outOfMemory =
                 code.isPresent() && limits.filter(group -> group.oomKills() > 0).isPresent();
-        String state = (code.isPresent() ? "ended with " + code.getAsInt() + " and " : "")
+        String state = (code.isPresent() ? "exited with " + code.getAsInt() + " and " : "")
                 + (outOfMemory ? "was killed at its memory limit and " : "");
         return new IllegalStateException(child + " " + state + what + " within " + timeout.toMillis()
                 + " ms; the end of " + child.log() + ":\n" + child.logTail(20));

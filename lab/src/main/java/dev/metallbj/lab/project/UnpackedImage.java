@@ -19,9 +19,9 @@ public record UnpackedImage(Path root, List<Long> layers) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Unpacks an OCI archive into a directory. Whiteouts are not applied; the project's own layers have none. */
-    public static UnpackedImage unpack(Path archive, Path folder) throws IOException {
-        Path blobs = Files.createDirectory(folder.resolve("archive"));
-        Path root = Files.createDirectory(folder.resolve("rootfs"));
+    public static UnpackedImage unpack(Path archive, Path directory) throws IOException {
+        Path blobs = Files.createDirectory(directory.resolve("archive"));
+        Path root = Files.createDirectory(directory.resolve("rootfs"));
         Commands.run("tar", "-xf", archive.toString(), "-C", blobs.toString());
         JsonNode manifest = JSON.readTree(
                 blob(blobs, JSON.readTree(blobs.resolve("index.json").toFile()).at("/manifests/0"))

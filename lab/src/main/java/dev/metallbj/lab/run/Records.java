@@ -15,24 +15,24 @@ import java.util.stream.Stream;
  * may leave an extra record but never an unrecorded resource.
  */
 public final class Records {
-    private final Path folder;
+    private final Path directory;
 
-    private Records(Path folder) {
-        this.folder = folder;
+    private Records(Path directory) {
+        this.directory = directory;
     }
 
-    static Records create(Path folder, ProcessId owner) throws IOException {
-        Files.createDirectory(folder);
-        Records records = new Records(folder);
-        Files.writeString(folder.resolve("owner"), owner.pid() + " " + owner.startTime());
+    static Records create(Path directory, ProcessId owner) throws IOException {
+        Files.createDirectory(directory);
+        Records records = new Records(directory);
+        Files.writeString(directory.resolve("owner"), owner.pid() + " " + owner.startTime());
         for (Kind kind : Kind.values()) {
             Files.createDirectory(records.folderOf(kind));
         }
         return records;
     }
 
-    static Records open(Path folder) {
-        return new Records(folder);
+    static Records open(Path directory) {
+        return new Records(directory);
     }
 
     private enum Kind {
@@ -42,7 +42,7 @@ public final class Records {
     }
 
     Path folder() {
-        return folder;
+        return directory;
     }
 
     /**
@@ -66,7 +66,7 @@ public final class Records {
     /** Returns the JVM that began the run, or empty if it was killed before it recorded itself. */
     Optional<ProcessId> owner() {
         try {
-            String[] words = Files.readString(folder.resolve("owner")).trim().split(" ");
+            String[] words = Files.readString(directory.resolve("owner")).trim().split(" ");
             return Optional.of(new ProcessId(Long.parseLong(words[0]), Long.parseLong(words[1])));
         } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
             return Optional.empty();
@@ -92,7 +92,7 @@ public final class Records {
     }
 
     private Path folderOf(Kind kind) {
-        return folder.resolve(
+        return directory.resolve(
                 switch (kind) {
                     case PROCESSES -> "processes";
                     case NAMESPACES -> "namespaces";

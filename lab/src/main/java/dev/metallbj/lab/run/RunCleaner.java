@@ -31,11 +31,11 @@ final class RunCleaner {
         try (Stream<Path> files = Files.list(runs)) {
             folders = files.filter(Files::isDirectory).toList();
         }
-        for (Path folder : folders) {
-            Records records = Records.open(folder);
+        for (Path directory : folders) {
+            Records records = Records.open(directory);
             // A run without an owner was killed right after it created its directory, which it does under the lock.
             if (records.owner().filter(ProcessId::isAlive).isEmpty()) {
-                System.err.println("lab: removing what the killed run " + folder.getFileName() + " has left");
+                System.err.println("lab: removing what the killed run " + directory.getFileName() + " has left");
                 remove(records);
             }
         }
@@ -58,7 +58,7 @@ final class RunCleaner {
             });
         }
         if (gone) {
-            retryUntilRemoved("folder " + records.folder(), () -> deleteDirectory(records.folder()));
+            retryUntilRemoved("directory " + records.folder(), () -> deleteDirectory(records.folder()));
         }
     }
 
@@ -110,14 +110,14 @@ final class RunCleaner {
         }
     }
 
-    private static boolean deleteDirectory(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static boolean deleteDirectory(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
             return true;
         } catch (NoSuchFileException e) {
-            return !Files.exists(folder);
+            return !Files.exists(directory);
         } catch (IOException | UncheckedIOException e) {
             return false; // a file was added during the walk
         }

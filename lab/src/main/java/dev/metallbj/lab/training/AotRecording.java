@@ -27,13 +27,13 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
     /**
      * Prepares a recording without starting it.
      *
-     * @param folder the directory for the recorded configuration
+     * @param directory the directory for the recorded configuration
      */
-    static AotRecording of(Program.Kind kind, Path folder) {
+    static AotRecording of(Program.Kind kind, Path directory) {
         String name = kind.name().toLowerCase(Locale.ROOT);
         return new AotRecording(
                 kind,
-                folder.resolve(name + ".classes"),
+                directory.resolve(name + ".classes"),
                 kind.home().resolve("aot").resolve(name + ".aot"),
                 AotInputs.of(kind.home()));
     }
@@ -63,7 +63,7 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
     void end(Program program) {
         int code = program.process().stop(TIMEOUT);
         if (code != 0 || !Files.exists(classes)) {
-            throw new IllegalStateException(program + " ended with " + code + " and recorded no classes:\n"
+            throw new IllegalStateException(program + " exited with " + code + " and recorded no classes:\n"
                     + program.process().logTail(20));
         }
     }

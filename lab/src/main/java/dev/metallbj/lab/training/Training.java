@@ -42,12 +42,12 @@ public final class Training {
         this.speakerClasses = ofSpeaker(lab.run().folder());
     }
 
-    private static AotRecording ofController(Path folder) {
-        return AotRecording.of(Program.Kind.CONTROLLER, folder);
+    private static AotRecording ofController(Path directory) {
+        return AotRecording.of(Program.Kind.CONTROLLER, directory);
     }
 
-    private static AotRecording ofSpeaker(Path folder) {
-        return AotRecording.of(Program.Kind.SPEAKER, folder);
+    private static AotRecording ofSpeaker(Path directory) {
+        return AotRecording.of(Program.Kind.SPEAKER, directory);
     }
 
     private static boolean isUpToDate() {

@@ -64,7 +64,7 @@ public final class LongLivedClients implements AutoCloseable {
         if (!broken.isEmpty()) {
             clients.close();
         }
-        Check.equal("connections that could not be made", List.of(), broken);
+        Check.equal("connections that failed to open", List.of(), broken);
         return clients;
     }
 

@@ -29,19 +29,19 @@ public final class MigrationRunner {
 
     private final Cluster cluster;
     private final Installation installation;
-    private final Path folder;
+    private final Path directory;
 
     /** Creates the files that the guide refers to. */
     public MigrationRunner(Cluster cluster, Installation installation) {
         this.cluster = cluster;
         this.installation = installation;
         try {
-            folder = Files.createDirectory(cluster.run().folder().resolve("user"));
-            Files.createSymbolicLink(folder.resolve("helm"), ProjectFiles.get("helm"));
-            Files.writeString(folder.resolve("values.yaml"), "{}\n");
-            Files.writeString(folder.resolve("migration-values.yaml"), readCodeBlock("migration-values"));
+            directory = Files.createDirectory(cluster.run().folder().resolve("user"));
+            Files.createSymbolicLink(directory.resolve("helm"), ProjectFiles.get("helm"));
+            Files.writeString(directory.resolve("values.yaml"), "{}\n");
+            Files.writeString(directory.resolve("migration-values.yaml"), readCodeBlock("migration-values"));
         } catch (IOException e) {
-            throw new UncheckedIOException("the user's folder", e);
+            throw new UncheckedIOException("the user's directory", e);
         }
     }
 
@@ -116,9 +116,9 @@ public final class MigrationRunner {
 
     /** Runs shell commands as a user would. */
     private String runShell(String commands) {
-        String inFolder = "cd '" + folder + "'\n" + commands;
+        String script = "cd '" + directory + "'\n" + commands;
         return CommandLine.run(
-                Path.of("/bin/bash"), List.of("-euo", "pipefail", "-c", inFolder), "", environment(), TIMEOUT);
+                Path.of("/bin/bash"), List.of("-euo", "pipefail", "-c", script), "", environment(), TIMEOUT);
     }
 
     private Map<String, String> environment() {
@@ -126,11 +126,11 @@ public final class MigrationRunner {
                 "KUBECONFIG",
                 cluster.apiServer().kubeconfig().toString(),
                 "HELM_CACHE_HOME",
-                folder.toString(),
+                directory.toString(),
                 "HELM_CONFIG_HOME",
-                folder.toString(),
+                directory.toString(),
                 "HELM_DATA_HOME",
-                folder.toString(),
+                directory.toString(),
                 "PATH",
                 cluster.kubectl().program().getParent() + ":"
                         + installation.helm().program().getParent() + ":" + System.getenv("PATH"));
