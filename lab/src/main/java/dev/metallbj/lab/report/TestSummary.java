@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Ends a test run: lists the skipped tests with their reasons, and writes the time of each class to {@code
- * target/test-times.txt}. In CI, where {@code $CI} is {@code true}, it exits with 1 if a reason is not on the allowlist.
+ * Ends a test run: lists the skipped tests with their reasons, and writes the time of each class to
+ * {@code target/test-times.txt}. In CI, where {@code $CI} is {@code true}, it exits with 1 if a reason is not on the
+ * allowlist.
  */
 public final class TestSummary {
     private static final String ALLOWLIST = "lab/allowed-skips.txt";
