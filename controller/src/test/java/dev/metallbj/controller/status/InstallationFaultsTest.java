@@ -58,6 +58,14 @@ class InstallationFaultsTest {
     }
 
     @Test
+    void aSpeakerThatCannotOpenItsPortIsReportedBeforeItIsReady() {
+        cluster.speaker("a", false, cluster.now, "");
+        cluster.reportProblem("a", true, "GossipBindFailed", "192.0.2.1:7946", "the port is in use");
+        cluster.reportProblem("a", false, "ReversePathFilter", "eth0", "this may be left from the previous Pod");
+        assertEquals(List.of("error GossipBindFailed/192.0.2.1:7946/a"), cluster.problems());
+    }
+
+    @Test
     void noSpeakerAtAll() {
         cluster.speakers.clear();
         cluster.waitForGracePeriod();

@@ -193,7 +193,13 @@ public final class SpeakerReports implements AnnouncedServices {
 
     /** All that a part of this speaker knows to be wrong at present. */
     public void problems(Source source, List<Problem> present) {
-        machine.owner().execute(() -> nodeReports.problems(source, present));
+        machine.owner().execute(() -> {
+            nodeReports.problems(source, present);
+            // Without its gossip port the speaker never finishes starting, so the report must not wait for that.
+            if (present.stream().anyMatch(problem -> problem.kind().equals("GossipBindFailed"))) {
+                beginConfiguration();
+            }
+        });
     }
 
     @Override

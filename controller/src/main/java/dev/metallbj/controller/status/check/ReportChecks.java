@@ -51,8 +51,8 @@ final class ReportChecks {
 
     void run() {
         context.snapshot.reports().forEach((node, report) -> {
-            for (NodeProblem problem : isCurrent(node) ? report.problems() : List.<NodeProblem>of()) {
-                if (!isSymptom(problem, node, report)) {
+            for (NodeProblem problem : report.problems()) {
+                if (isCurrent(node, problem) && !isSymptom(problem, node, report)) {
                     kinds.computeIfAbsent(problem.kind(), _ -> new LinkedHashMap<>())
                             .computeIfAbsent(problem.subject(), _ -> new TreeMap<>())
                             .put(node, problem);
@@ -75,13 +75,15 @@ final class ReportChecks {
     }
 
     /** The report of a stopped speaker may be out of date. */
-    private boolean isCurrent(String node) {
+    private boolean isCurrent(String node, NodeProblem problem) {
+        // A speaker that cannot open its port never becomes ready.
+        Duration delay = problem.kind().equals("GossipBindFailed") ? Duration.ZERO : STARTUP_TIMEOUT;
         SpeakerInfo speaker = context.snapshot.speakers().get(node);
         return speaker != null
                 && (speaker.isReady()
                         || (context.nodes.state(node) != NodeHealth.State.DOWN
                                 && speaker.waitingReason().isEmpty()
-                                && context.snapshot.hasElapsed(speaker.since(), STARTUP_TIMEOUT)));
+                                && context.snapshot.hasElapsed(speaker.since(), delay)));
     }
 
     private boolean isSymptom(NodeProblem problem, String reporter, SpeakerReport report) {
