@@ -1,3 +1,3 @@
-/** Faults made on purpose in a cluster, and what is found of them. */
+/** Causes faults in a lab cluster and checks how the status page, the plugin's commands and the metric report them. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.doctor;

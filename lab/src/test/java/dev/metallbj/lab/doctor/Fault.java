@@ -1,0 +1,108 @@
+package dev.metallbj.lab.doctor;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One row of {@link Faults}: how to cause and fix a fault, and the problem that every view must report for it. */
+final class Fault {
+    /** The time within which every view must report a fault, and by default also its end. */
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
+
+    /** How a fault affects the cluster's Services. */
+    enum Impact {
+        /** They keep working, and the problem does not have to list them. */
+        NONE,
+        /** They keep working, but the problem lists all of them. */
+        DEGRADED,
+        /** The problem lists all of them, and {@code why} exits with 1. */
+        OUTAGE
+    }
+
+    final String name;
+    final String code;
+    final String level;
+    Impact impact = Impact.NONE;
+    List<String> mentions = List.of();
+    List<String> relatedCodes = List.of();
+    boolean inMetric = true;
+    boolean perNode;
+    Duration detectionTimeout = DEFAULT_TIMEOUT;
+    Duration recoveryTimeout = DEFAULT_TIMEOUT;
+    Consumer<FaultCluster> cause = _ -> {};
+    Consumer<FaultCluster> fix = _ -> {};
+    Consumer<FaultCluster> cleanup = _ -> {};
+
+    private Fault(String name, String code, String level) {
+        this.name = name;
+        this.code = code;
+        this.level = level;
+    }
+
+    static Fault error(String name, String code) {
+        return new Fault(name, code, "error");
+    }
+
+    static Fault warning(String name, String code) {
+        return new Fault(name, code, "warning");
+    }
+
+    boolean isError() {
+        return level.equals("error");
+    }
+
+    Fault impact(Impact expected) {
+        impact = expected;
+        return this;
+    }
+
+    /** Requires the problem's message to contain each of these strings. */
+    Fault mentions(String... parts) {
+        mentions = List.of(parts);
+        return this;
+    }
+
+    /** Allows problems with these codes as well. Any other problem fails the test. */
+    Fault related(String... codes) {
+        relatedCodes = List.of(codes);
+        return this;
+    }
+
+    /** Marks a problem that needs the status page's watches, so that the metric does not have to include it. */
+    Fault notInMetric() {
+        inMetric = false;
+        return this;
+    }
+
+    /** Allows one problem for each node that observes the fault, instead of exactly one. */
+    Fault perNode() {
+        perNode = true;
+        return this;
+    }
+
+    Fault detectedWithin(int seconds) {
+        detectionTimeout = Duration.ofSeconds(seconds);
+        return this;
+    }
+
+    Fault clearedWithin(int seconds) {
+        recoveryTimeout = Duration.ofSeconds(seconds);
+        return this;
+    }
+
+    Fault cause(Consumer<FaultCluster> action) {
+        cause = action;
+        return this;
+    }
+
+    Fault fix(Consumer<FaultCluster> action) {
+        fix = action;
+        return this;
+    }
+
+    /** Sets an action that restores the initial cluster if the fix leaves it healthy but different. */
+    Fault cleanup(Consumer<FaultCluster> action) {
+        cleanup = action;
+        return this;
+    }
+}

@@ -1,0 +1,329 @@
+package dev.metallbj.lab.doctor;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.network.Namespace;
+import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.router.BgpManifests;
+import dev.metallbj.lab.router.Bird;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A three-node cluster in which faults are caused. The components run with the roles from {@code deploy/}, and the test
+ * acts as the kubelet. Not thread-safe.
+ *
+ * <p>The Services that faults affect get their IPs from the pool {@code main}. One more Service, {@link #BYSTANDER},
+ * has the only IP of the pool {@code lan}. Each pool has an L2Advertisement of the same name.
+ */
+final class FaultCluster implements AutoCloseable {
+    static final String NAMESPACE = "metallb-system";
+    static final String BYSTANDER = "bystander";
+    static final String BYSTANDER_IP = "198.51.100.200";
+    static final String MAIN_ADDRESSES = "addresses: [192.0.2.0/24, 203.0.113.0/26]";
+
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Pattern RBAC_OBJECT =
+            Pattern.compile("(?m)^kind: ((Cluster)?Role(Binding)?|ServiceAccount|Secret)$");
+
+    /** It has no rules, so the API server never calls it, but the controller maintains its CA bundle. */
+    private static final String WEBHOOK = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingWebhookConfiguration
+            metadata: {name: metallb-webhook-configuration}
+            webhooks:
+            - name: ipaddresspoolvalidationwebhook.metallb.io
+              admissionReviewVersions: [v1]
+              sideEffects: None
+              clientConfig: {service: {name: metallb-webhook-service, namespace: metallb-system}}
+            """;
+
+    final Lab lab;
+    final BgpManifests manifests;
+    final List<String> services;
+    final Program controller;
+
+    private final Map<Node, Program> speakers = new HashMap<>();
+    private final Map<String, Node> machinelessNodes = new HashMap<>();
+    private Optional<Namespace> intruder = Optional.empty();
+    private Optional<Bird> router = Optional.empty();
+
+    private FaultCluster(Lab lab, int serviceCount) {
+        this.lab = lab;
+        this.manifests = new BgpManifests(lab);
+        this.services =
+                IntStream.range(0, serviceCount).mapToObj(i -> "web-" + i).toList();
+        installRoles();
+        apply(WEBHOOK);
+        restoreConfiguration();
+        createService(BYSTANDER, Map.of("metallb.io/address-pool", "lan"));
+        lab.endpoints().setReady("default", BYSTANDER, lab.nodes());
+        recreateServices(Map.of());
+        runPodsOn("node-a", "node-b", "node-c");
+        this.controller =
+                lab.startController("--webhook-mode=enabled", "--processors=amd64", "--deployment=metallb-controller");
+        lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
+        controller.awaitReady(STARTUP_TIMEOUT);
+        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        ageSpeakerPods();
+    }
+
+    /** Starts a cluster with this many Services in the pool {@code main}. */
+    static FaultCluster start(int serviceCount) {
+        Lab lab = Lab.builder()
+                .crds(ProjectFiles.get("crds/manifests"))
+                .namespace(NAMESPACE)
+                .leastPrivilege()
+                .withoutDataPath()
+                .nodeLabel("kubernetes.io/arch", "amd64")
+                .start();
+        try {
+            return new FaultCluster(lab, serviceCount);
+        } catch (RuntimeException | Error e) {
+            lab.close();
+            throw e;
+        }
+    }
+
+    Node node(String name) {
+        return lab.node(name);
+    }
+
+    Namespace network(String node) {
+        return node(node).host().namespace();
+    }
+
+    void apply(String yaml) {
+        lab.apiServer().manifests().applyText(yaml, NAMESPACE, Map.of());
+    }
+
+    void restoreConfiguration() {
+        manifests.apply("IPAddressPool", "main", MAIN_ADDRESSES);
+        manifests.apply("IPAddressPool", "lan", "addresses: [" + BYSTANDER_IP + "/32], autoAssign: false");
+        manifests.apply("L2Advertisement", "lan", "ipAddressPools: [lan]");
+        advertise("");
+    }
+
+    /** Replaces the L2Advertisement {@code main} with one that has these additional fields. */
+    void advertise(String fields) {
+        manifests.apply("L2Advertisement", "main", "ipAddressPools: [main], " + fields);
+    }
+
+    /** Restricts the L2Advertisement {@code main} to one node. */
+    void advertiseFrom(String node) {
+        advertise("nodeSelectors: [{matchLabels: {kubernetes.io/hostname: " + node + "}}]");
+    }
+
+    /** Deletes the Services and creates them with these annotations. Their EndpointSlices remain. */
+    void recreateServices(Map<String, String> annotations) {
+        forEachService(name -> {
+            lab.kubernetes().services().inNamespace("default").withName(name).delete();
+            createService(name, annotations);
+        });
+    }
+
+    private void createService(String name, Map<String, String> annotations) {
+        lab.kubernetes()
+                .resource(new ServiceBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName(name)
+                        .withAnnotations(annotations)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withType("LoadBalancer")
+                        .withAllocateLoadBalancerNodePorts(false)
+                        .addNewPort()
+                        .withPort(80)
+                        .endPort()
+                        .endSpec()
+                        .build())
+                .create();
+    }
+
+    /** Sets an annotation on every Service, or removes it if the value is empty. */
+    void annotateServices(String key, String value) {
+        patchServices("{\"metadata\": {\"annotations\": {\"%s\": %s}}}"
+                .formatted(key, value.isEmpty() ? "null" : '"' + value + '"'));
+    }
+
+    void setTrafficPolicy(String policy) {
+        patchServices("{\"spec\": {\"externalTrafficPolicy\": \"" + policy + "\"}}");
+    }
+
+    private void patchServices(String patch) {
+        forEachService(name -> lab.kubernetes()
+                .services()
+                .inNamespace("default")
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
+    /** Gives every Service one ready endpoint on each of these nodes, and no others. */
+    void runPodsOn(String... nodes) {
+        List<Node> hosts = Stream.of(nodes).map(this::node).toList();
+        forEachService(name -> lab.endpoints().setReady("default", name, hosts));
+    }
+
+    private void forEachService(Consumer<String> action) {
+        services.parallelStream().forEach(action);
+    }
+
+    /** Replaces a node's speaker Pod as the DaemonSet controller does, and waits until the new one is ready. */
+    void restartSpeaker(String name, Map<String, String> environment) {
+        startSpeaker(name, environment).awaitReady(STARTUP_TIMEOUT);
+        setSpeakerReady(node(name), true, Instant.now());
+    }
+
+    /** Replaces a node's speaker Pod with one that is not ready yet. */
+    Program startSpeaker(String name, Map<String, String> environment) {
+        Node node = node(name);
+        node.endSpeakerPod(NAMESPACE);
+        Optional.ofNullable(speakers.remove(node)).ifPresent(Program::stop);
+        Program speaker = lab.startSpeaker(node, List.of(), environment, Optional.empty());
+        speakers.put(node, speaker);
+        setSpeakerReady(node, false, Instant.now());
+        return speaker;
+    }
+
+    /** Restarts the speakers one at a time, starting with node-c. */
+    void rollSpeakers() {
+        lab.nodes().reversed().forEach(node -> restartSpeaker(node.name(), Map.of()));
+    }
+
+    /** Kills a speaker, and sets the Pod status that the kubelet reports after repeated crashes. */
+    void crashSpeaker(String name) {
+        Node node = node(name);
+        Optional.ofNullable(speakers.remove(node)).ifPresent(Program::kill);
+        setSpeakerReady(node, false, Instant.now());
+        lab.kubernetes()
+                .pods()
+                .inNamespace(NAMESPACE)
+                .withName(node.speakerPod())
+                .editStatus(pod -> new PodBuilder(pod)
+                        .editStatus()
+                        .addNewContainerStatus()
+                        .withName("speaker")
+                        .withImage(pod.getSpec().getContainers().getFirst().getImage())
+                        .withImageID("")
+                        .withReady(false)
+                        .withRestartCount(3)
+                        .withNewState()
+                        .withNewWaiting("back-off 40s restarting failed container", "CrashLoopBackOff")
+                        .endState()
+                        .endContainerStatus()
+                        .endStatus()
+                        .build());
+    }
+
+    /** Makes all speaker Pods ready since an hour ago, because the checks give new Pods a grace period. */
+    void ageSpeakerPods() {
+        Stream.concat(lab.nodes().stream(), machinelessNodes.values().stream())
+                .forEach(node -> setSpeakerReady(node, true, Instant.now().minus(Duration.ofHours(1))));
+    }
+
+    private void setSpeakerReady(Node node, boolean ready, Instant since) {
+        var pod = lab.kubernetes().pods().inNamespace(NAMESPACE).withName(node.speakerPod());
+        if (pod.get() == null) {
+            return;
+        }
+        pod.editStatus(current -> new PodBuilder(current)
+                .editStatus()
+                .withConditions(new PodConditionBuilder()
+                        .withType("Ready")
+                        .withStatus(ready ? "True" : "False")
+                        .withLastTransitionTime(
+                                since.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .build())
+                .endStatus()
+                .build());
+    }
+
+    /** Registers a Node that exists only in the API, for hardware and versions that the lab does not have. */
+    Node addMachinelessNode(String name, int addressIndex, String architecture) {
+        Node node = new Node(name, AddressPlan.node(addressIndex, 0), lab.kubernetes());
+        node.register(Map.of("kubernetes.io/arch", architecture));
+        machinelessNodes.put(name, node);
+        return node;
+    }
+
+    void removeMachinelessNode(String name) {
+        Optional.ofNullable(machinelessNodes.remove(name)).ifPresent(node -> {
+            node.deleteSpeakerPod(NAMESPACE);
+            node.unregister();
+        });
+    }
+
+    /** Returns a host on the segment that is not part of the cluster. */
+    Namespace intruder() {
+        if (intruder.isEmpty()) {
+            intruder = Optional.of(lab.segment().addClient("intruder", 1).namespace());
+        }
+        return intruder.orElseThrow();
+    }
+
+    /** Returns a BIRD router in AS 64513. The first call starts it. */
+    Bird router() {
+        if (router.isEmpty()) {
+            router = Optional.of(new Bird(lab, lab.segment().addClient("bird", 2)));
+            router.orElseThrow().start();
+        }
+        return router.orElseThrow();
+    }
+
+    /** Installs the roles and service accounts from {@code deploy/}, which also restores revoked permissions. */
+    void installRoles() {
+        try {
+            apply(Stream.of(Files.readString(ProjectFiles.get("deploy/metallb.yaml"))
+                            .split("(?m)^---$"))
+                    .filter(document -> RBAC_OBJECT.matcher(document).find())
+                    .collect(Collectors.joining("---")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Removes one verb on a resource from the controller's Role and ClusterRole. */
+    void revoke(String verb, String resource) {
+        Consumer<List<PolicyRule>> removeVerb = rules -> {
+            for (PolicyRule rule : List.copyOf(rules)) {
+                if (rule.getResources().contains(resource) && rule.getVerbs().contains(verb)) {
+                    List<String> verbs = new ArrayList<>(rule.getVerbs());
+                    verbs.remove(verb);
+                    rule.setVerbs(verbs);
+                }
+            }
+            rules.removeIf(rule -> rule.getVerbs().isEmpty());
+        };
+        var rbac = lab.kubernetes().rbac();
+        rbac.roles().inNamespace(NAMESPACE).withName("metallb-controller").accept(r -> removeVerb.accept(r.getRules()));
+        rbac.clusterRoles().withName("metallb:controller").accept(r -> removeVerb.accept(r.getRules()));
+    }
+
+    @Override
+    public void close() {
+        lab.close();
+    }
+}

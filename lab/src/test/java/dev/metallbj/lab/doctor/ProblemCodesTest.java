@@ -1,0 +1,33 @@
+package dev.metallbj.lab.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks the page of the manual to which every problem links. */
+class ProblemCodesTest {
+    @Test
+    void everyCodeHasExactlyOneSectionWithText() throws IOException {
+        String page = Files.readString(ProjectFiles.get("docs/troubleshooting/problems.md"));
+        List<String> sections = Stream.of(page.split("(?m)^### ")).skip(1).toList();
+        assertEquals(
+                Stream.of(ProblemCode.values())
+                        .map(ProblemCode::toString)
+                        .sorted()
+                        .toList(),
+                sections.stream()
+                        .map(section -> section.split("\n", 2)[0])
+                        .sorted()
+                        .toList());
+        for (String section : sections) {
+            assertTrue(section.split("(?m)^## ", 2)[0].strip().lines().count() > 1, () -> "empty section " + section);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package dev.metallbj.lab.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.doctor.Fault.Impact;
+import dev.metallbj.lab.probe.Http;
+import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.run.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Assertions on every view of a cluster's health: the status page's data, the metric, and {@code status},
+ * {@code doctor} and {@code why} as text and JSON. It sends the same requests as the plugin, which passes on the
+ * controller's output and exit code. Thread-safe.
+ */
+final class StatusViews {
+    private static final String METRIC = "metallb_controller_problems";
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private record Output(int exit, String text) {}
+
+    private final FaultCluster cluster;
+    private final String why;
+
+    StatusViews(FaultCluster cluster) {
+        this.cluster = cluster;
+        this.why = "why?service=default/" + cluster.services.getLast();
+    }
+
+    /** Repeats assertions until they pass, and throws their last failure if the timeout expires first. */
+    static void await(Duration timeout, Runnable assertions) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                assertions.run();
+                return;
+            } catch (AssertionError e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                Await.pause(POLL_INTERVAL);
+            }
+        }
+    }
+
+    /** Asserts that every view shows all Services as announced and reports no problem. */
+    void assertHealthy() {
+        JsonNode page = page();
+        assertEquals("[]", page.path("findings").toString(), "page");
+        assertEquals(
+                "ok",
+                page.at("/health/level").asText(),
+                () -> page.path("health").toString());
+        int ips = cluster.services.size() + 1;
+        assertText("status?", 0, ips + " of " + ips + " IPs announced");
+        assertText("doctor?", 0, "No problems found.", "passed");
+        assertText(why, 0, "default/" + cluster.services.getLast() + " is ");
+        assertEquals("[]", json("status?", 0).path("findings").toString());
+        assertEquals("[]", json("doctor?", 0).toString());
+        assertEquals("[]", json(why, 0).path("problems").toString());
+        assertEquals(Map.of(), metric());
+    }
+
+    /** Returns the node that announces the last Service. */
+    String announcingNode() {
+        return json(why, 0).at("/service/node").asText();
+    }
+
+    /** Returns the problems on the page and in the metric. */
+    List<String> problems() {
+        return Stream.concat(page().path("findings").valueStream().map(JsonNode::toString), metric().keySet().stream())
+                .toList();
+    }
+
+    /**
+     * Asserts that every view reports a fault in the same words and exits with the right code.
+     *
+     * @param active all faults that the cluster has, which together determine the exit codes
+     */
+    void assertReports(Fault fault, List<Fault> active) {
+        JsonNode page = page();
+        JsonNode problem = assertProblem(fault, page.path("findings"));
+        assertNoOtherProblems(active, page.path("findings"));
+        boolean anyError = active.stream().anyMatch(Fault::isError);
+        assertEquals(anyError ? "error" : "warning", page.at("/health/level").asText());
+
+        String[] lines = {
+            fault.level.toUpperCase(Locale.ROOT),
+            problem.path("text").asText(),
+            problem.path("remedy").asText().replace("`", "")
+        };
+        assertText("status?", anyError ? 1 : 0, lines);
+        assertText("doctor?", 1, lines);
+        assertContains(json("status?", anyError ? 1 : 0).path("findings"), problem);
+        assertContains(json("doctor?", 1), problem);
+
+        int whyExit = active.stream().anyMatch(other -> other.impact == Impact.OUTAGE) ? 1 : 0;
+        JsonNode details = json(why, whyExit);
+        if (fault.impact != Impact.NONE) {
+            assertContains(details.path("problems"), problem);
+            assertText(why, whyExit, lines);
+        } else if (page.path("findings").size() == 1) {
+            // With several problems, why may omit those that do not affect the Service.
+            assertText(why, whyExit, problem.path("text").asText());
+        }
+        if (active.size() == 1) {
+            assertText("why?service=default/" + FaultCluster.BYSTANDER, 0, "is announced by");
+        }
+        if (fault.inMetric) {
+            Map<String, Double> metric = metric();
+            String series = METRIC + "{code=\"" + fault.code + "\",severity=\"" + fault.level + "\"}";
+            assertTrue(metric.getOrDefault(series, 0.0) >= 1, () -> series + " is not in " + metric);
+        }
+    }
+
+    private JsonNode assertProblem(Fault fault, JsonNode problems) {
+        List<JsonNode> sameCode = problems.valueStream()
+                .filter(problem -> problem.path("code").asText().equals(fault.code))
+                .toList();
+        int allowed = fault.perNode ? cluster.lab.nodes().size() : 1;
+        assertTrue(sameCode.size() <= allowed, () -> "one cause is shown as " + sameCode);
+        JsonNode problem = sameCode.stream()
+                .filter(candidate ->
+                        fault.mentions.stream().allMatch(candidate.path("text").asText()::contains))
+                .findFirst()
+                .orElseThrow(
+                        () -> new AssertionError("no " + fault.code + " with " + fault.mentions + " in " + problems));
+        assertEquals(fault.level, problem.path("level").asText(), problem::toString);
+        assertFalse(problem.path("remedy").asText().isBlank(), problem::toString);
+        assertEquals(
+                "troubleshooting/problems.md#" + fault.code,
+                problem.path("docs").asText());
+        if (fault.impact != Impact.NONE) {
+            assertEquals(cluster.services.size(), problem.path("serviceCount").asInt(), problem::toString);
+        }
+        return problem;
+    }
+
+    private static void assertNoOtherProblems(List<Fault> active, JsonNode problems) {
+        Set<String> allowed = active.stream()
+                .flatMap(fault -> Stream.concat(Stream.of(fault.code), fault.relatedCodes.stream()))
+                .collect(Collectors.toSet());
+        problems.forEach(problem ->
+                assertTrue(allowed.contains(problem.path("code").asText()), () -> "unexpected problem " + problem));
+    }
+
+    private static void assertContains(JsonNode problems, JsonNode problem) {
+        assertTrue(problems.valueStream().anyMatch(problem::equals), () -> problem + " is not in " + problems);
+    }
+
+    private void assertText(String command, int exit, String... parts) {
+        Output output = run(command);
+        assertEquals(exit, output.exit(), () -> "exit code of " + command + "\n" + output.text());
+        String text = output.text().replace("`", "").replaceAll("\\s+", " ");
+        for (String part : parts) {
+            assertTrue(
+                    text.contains(part.replace("`", "").replaceAll("\\s+", " ")),
+                    () -> part + " is not in " + command + "\n" + output.text());
+        }
+    }
+
+    /** Runs a command with JSON output and asserts its exit code. The command must contain a question mark. */
+    JsonNode json(String command, int exit) {
+        Output output = run(command + "&format=json");
+        assertEquals(exit, output.exit(), () -> "exit code of " + command + "\n" + output.text());
+        return parse(output.text());
+    }
+
+    private Output run(String command) {
+        String[] response = get((command + "&exit=true").replace("?&", "?")).split("\n", 2);
+        return new Output(Integer.parseInt(response[0]), response[1]);
+    }
+
+    private JsonNode page() {
+        return parse(get("overview"));
+    }
+
+    private Map<String, Double> metric() {
+        return cluster.controller.metrics().series().entrySet().stream()
+                .filter(series -> series.getKey().startsWith(METRIC + "{"))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private String get(String path) {
+        String url = "http://127.0.0.1:" + Program.STATUS_PAGE_PORT + "/" + path;
+        try {
+            Http.Reply reply = Http.get(cluster.lab.segment().namespace(), url, REQUEST_TIMEOUT, Map.of());
+            assertEquals(200, reply.status(), reply::body);
+            return reply.body();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException("invalid JSON: " + text, e);
+        }
+    }
+}
