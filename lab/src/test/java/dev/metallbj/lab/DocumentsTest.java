@@ -55,7 +55,7 @@ class DocumentsTest {
             Pattern.compile("\\b(?:normal|warning)\\(\\s*\"([^\"]+)\""),
             Pattern.compile("events\\.(?:normal|warning)\\(\\s*[a-z.()]+,\\s*\"([^\"]+)\""),
             Pattern.compile("EventRecorder\\.Type\\.(?:NORMAL|WARNING),\\s*\"([^\"]+)\""),
-            Pattern.compile("events\\.speaker\\(\\s*\"([^\"]+)\""),
+            Pattern.compile("events\\.(?:speaker|node)\\(\\s*\"([^\"]+)\""),
             Pattern.compile("String (?:ANNOUNCE_FAILED|[A-Z_]*REASON) = \"([^\"]+)\""),
             Pattern.compile("\\(\\s*\"(Gossip[A-Za-z]+)\",\\s*Severity"));
 
