@@ -2,7 +2,6 @@ package dev.metallbj.lab.simulation;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.simulation.cluster.Cluster;
-import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.time.Scheduler;
@@ -118,7 +117,13 @@ final class InvariantChecker {
         Map<String, List<IpAddress>> changes = new TreeMap<>();
         for (IpAddress ip : services.keySet()) {
             Observation seen = observe(ip);
-            if (!seen.replies().equals(lastReplies.put(ip, seen.replies()))) {
+            List<Observation.Reply> before = Objects.requireNonNullElse(lastReplies.put(ip, seen.replies()), List.of());
+            if (!seen.replies().equals(before)) {
+                before.stream()
+                        .map(Observation.Reply::node)
+                        .filter(node -> seen.replies().stream()
+                                .noneMatch(reply -> reply.node().equals(node)))
+                        .forEach(node -> node.servicePort().forgetClaim(ip));
                 changes.computeIfAbsent(seen.toString(), _ -> new ArrayList<>()).add(ip);
             }
             if (!isExempt()) {
@@ -151,18 +156,13 @@ final class InvariantChecker {
             } else if (client.cached(ip).filter(mac -> seen.serves(mac, client)).isEmpty()) {
                 track(
                         new Subject(Invariant.CORRECT_CACHES, ip, Optional.of(client)),
-                        cacheLimit(),
+                        seen.isAnnouncedBlindlyTo(client) ? Client.EXPIRY_TIME : limits.correctCaches(),
                         () -> host + " has " + ip + " at "
                                 + client.cached(ip)
                                         .map(cluster.serviceSegment()::hostOf)
                                         .orElse("no MAC address") + ", but it is announced by " + seen);
             }
         }
-    }
-
-    /** On isolated ports, a speaker cannot notice that its announcements were lost or contradicted. */
-    private long cacheLimit() {
-        return cluster.layout().has(Layout.Option.ISOLATED_PORTS) ? Client.EXPIRY_TIME : limits.correctCaches();
     }
 
     private void track(Subject subject, long limit, Supplier<String> message) {

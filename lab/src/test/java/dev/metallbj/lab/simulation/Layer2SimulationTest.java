@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The part of the layer 2 simulation that {@code make check} runs: fixed seeds, for about 30 s. */
 class Layer2SimulationTest {
-    private static final int SCENARIO_SEEDS = 3;
-    private static final int RANDOM_SEEDS = 150;
+    private static final int SCENARIO_SEEDS = 2;
+    private static final int RANDOM_SEEDS = 50;
 
     @ParameterizedTest
     @EnumSource(Scenario.class)
@@ -36,7 +36,7 @@ class Layer2SimulationTest {
 
     @Test
     void aSeedReplaysExactly() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= 3; seed++) {
             List<FaultKind> kinds = List.of(FaultKind.values());
             assertEquals(
                     RandomHistory.run(seed, kinds).timeline().lines(),

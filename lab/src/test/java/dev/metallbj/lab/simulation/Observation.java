@@ -24,12 +24,14 @@ final class Observation {
     private final Cluster cluster;
     private final Segment segment;
     private final String service;
+    private final IpAddress ip;
     private final List<Reply> replies = new ArrayList<>(2);
 
     Observation(Cluster cluster, String service, IpAddress ip) {
         this.cluster = cluster;
         this.segment = cluster.serviceSegment();
         this.service = service;
+        this.ip = ip;
         for (Node node : cluster.nodes()) {
             node.speaker()
                     .flatMap(speaker -> speaker.replyFor(ip, node.servicePort()))
@@ -123,6 +125,23 @@ final class Observation {
                 .filter(peer -> !peer.equals(node) && peer.speaker().isPresent() && canGossip(node, peer))
                 .toList();
         return peers.size() >= 2 && peers.stream().noneMatch(peer -> canHear(node, peer));
+    }
+
+    /**
+     * Whether the client's announcer has claimed the IP, but hears no other speaker. It then cannot notice that its claims
+     * were lost or contradicted.
+     */
+    boolean isAnnouncedBlindlyTo(Client client) {
+        return replies.stream()
+                .map(Reply::node)
+                .filter(node -> reaches(node, client))
+                .allMatch(node -> node.servicePort().hasClaimed(ip)
+                        && cluster.nodes().stream()
+                                .noneMatch(peer -> !peer.equals(node)
+                                        && peer.speaker()
+                                                .filter(SpeakerProcess::isActive)
+                                                .isPresent()
+                                        && canHear(node, peer)));
     }
 
     private boolean reaches(Node node, Client client) {

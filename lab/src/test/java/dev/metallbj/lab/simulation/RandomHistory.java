@@ -17,6 +17,8 @@ final class RandomHistory {
     /** Every seed that is a multiple of this number has 100 nodes. */
     static final int LARGE_CLUSTER_PERIOD = 500;
 
+    private static final boolean ALWAYS_MIXED = Boolean.getBoolean("simulation.older");
+
     private RandomHistory() {}
 
     /** @param kinds the faults to choose from; the same seed gives another history with another list */
@@ -42,7 +44,7 @@ final class RandomHistory {
             default -> List.of(IpFamily.IPV4, IpFamily.IPV6);
         };
         int local = random.nextBoolean() ? random.nextInt(services + 1) : 0;
-        int older = random.nextInt(10) == 0 ? random.nextInt(1, nodes) : 0;
+        int older = random.nextInt(10) == 0 || ALWAYS_MIXED ? random.nextInt(1, nodes) : 0;
         return new Layout(
                 nodes,
                 services,

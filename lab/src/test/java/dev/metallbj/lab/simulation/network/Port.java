@@ -3,6 +3,8 @@ package dev.metallbj.lab.simulation.network;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.packet.MacAddress;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A network interface and the switch port that it is plugged into. */
@@ -15,6 +17,7 @@ public final class Port {
     private final IpAddress ipv4;
     private final IpAddress ipv6;
     private final IpAddress linkLocal;
+    private final Set<IpAddress> claimedIps = new HashSet<>();
     private Consumer<Frame> receiver = _ -> {};
     private Runnable carrierListener = () -> {};
     private int disconnections;
@@ -73,6 +76,15 @@ public final class Port {
         return sentFrames;
     }
 
+    /** Whether the port has sent an unsolicited announcement for the IP since {@link #forgetClaim}. */
+    public boolean hasClaimed(IpAddress ip) {
+        return claimedIps.contains(ip);
+    }
+
+    public void forgetClaim(IpAddress ip) {
+        claimedIps.remove(ip);
+    }
+
     public void onFrame(Consumer<Frame> listener) {
         receiver = listener;
     }
@@ -99,7 +111,11 @@ public final class Port {
     /** Sends an ARP or NDP frame, and keeps the array. */
     public void send(byte[] frame) {
         sentFrames++;
-        segment.forward(this, Frame.decode(frame));
+        Frame decoded = Frame.decode(frame);
+        if (decoded.kind() == Frame.Kind.ANNOUNCEMENT && decoded.destination().isGroup()) {
+            claimedIps.add(decoded.target());
+        }
+        segment.forward(this, decoded);
     }
 
     void receive(Frame frame) {
