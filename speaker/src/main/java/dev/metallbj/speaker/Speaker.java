@@ -14,7 +14,6 @@ import dev.metallbj.runtime.http.MetricsHttp;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.RequestTimes;
 import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -25,6 +24,7 @@ import dev.metallbj.speaker.announce.Inbox;
 import dev.metallbj.speaker.announce.Settings;
 import dev.metallbj.speaker.announce.Startup;
 import dev.metallbj.speaker.announce.Surroundings;
+import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
 import dev.metallbj.speaker.announce.hold.Announcements;
 import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.announce.telemetry.WireMetrics;
@@ -43,9 +43,11 @@ import dev.metallbj.speaker.link.InterfaceExcludes;
 import dev.metallbj.speaker.link.LinkMonitor;
 import dev.metallbj.speaker.link.Neighbours;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
+import dev.metallbj.speaker.report.GossipReporter;
 import dev.metallbj.speaker.report.SpeakerReports;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -101,7 +103,7 @@ public final class Speaker {
         Inbox inbox = new Inbox();
 
         KubernetesClient client = Clients.connect(PROGRAM);
-        RequestTimes.show(client, metrics);
+        Clients.exportMetrics(client, metrics);
         EventRecorder events = new EventRecorder(client, PROGRAM, node, metrics, Clock.systemUTC());
         ClientMetrics clientMetrics = new ClientMetrics(metrics);
         ClusterCaches cluster = new ClusterCaches(
@@ -136,6 +138,9 @@ public final class Speaker {
             SpeakerGossip files = new SpeakerGossip(flags, client, namespace);
             agent = Optional.of(files.connect(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
         }
+        GossipReporter election =
+                reports.reportElection(flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB), flags.get(SpeakerFlags.ML_BIND_PORT));
+        agent.ifPresent(member -> member.observe(election::changed));
         Gossip gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
 
@@ -189,8 +194,17 @@ public final class Speaker {
 
         DataPathCheck dataPath = new DataPathCheck(
                 node,
-                new DataPathCheck.Sources(links::network, cluster::configInUse, cluster::nodes),
+                new DataPathCheck.Sources(
+                        links::network,
+                        cluster::configInUse,
+                        cluster::nodes,
+                        gossip::group,
+                        reports::announcedServices,
+                        service -> cluster.service(service) instanceof Lookup.Present found
+                                ? found.view().ips()
+                                : List.of()),
                 cluster::warnNode,
+                cluster::warning,
                 reports::dataPath,
                 metrics);
 

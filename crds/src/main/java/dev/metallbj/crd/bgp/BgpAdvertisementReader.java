@@ -14,37 +14,40 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one {@link BGPAdvertisement} and turns it into its immutable form. */
+/** Validates a {@link BGPAdvertisement} and converts it to its immutable form. */
 final class BgpAdvertisementReader {
-    /** What an UPDATE of 4096 bytes has room for beside the other attributes and a prefix. */
+    /** The space that an UPDATE of 4096 bytes has left after the other attributes and one prefix. */
     private static final int MAX_COMMUNITY_BYTES = 3600;
 
     private final BGPAdvertisement resource;
     private final BGPAdvertisement.Spec spec;
-    private final Fields fields;
+    private final FieldValidator fields;
 
-    BgpAdvertisementReader(BGPAdvertisement resource, Fields fields) {
+    BgpAdvertisementReader(BGPAdvertisement resource, FieldValidator fields) {
         this.resource = resource;
         this.spec = resource.getSpec();
         this.fields = fields;
     }
 
-    /** The advertisement, of use only if there is no problem. */
-    Advertisement read(List<Pool> pools, CommunityNames names) {
+    /** Returns the advertisement, which is usable only if validation recorded no problem. */
+    Advertisement read(List<Pool> pools, CommunityResolver names) {
         List<Pool> selected = select(pools);
         return new Advertisement(
                 resource.name(),
                 names(selected.stream()),
-                fields.selectors(Fields.NODE_SELECTORS, spec.nodeSelectors()),
+                fields.selectors(FieldValidator.NODE_SELECTORS, spec.nodeSelectors()),
                 fields.selectors("spec.serviceSelectors", spec.serviceSelectors()),
                 Set.copyOf(fields.names("spec.peers", spec.peers())),
                 length("spec.aggregationLength", spec.aggregationLength(), IpFamily.IPV4, selected),
                 length("spec.aggregationLengthV6", spec.aggregationLengthV6(), IpFamily.IPV6, selected),
-                fields.number("spec.localPref", spec.localPref(), 0, Fields.MAX_UINT32, 0),
+                fields.number("spec.localPref", spec.localPref(), 0, FieldValidator.MAX_UINT32, 0),
                 communities(names));
     }
 
-    /** A last good form without the pools that have become smaller than its aggregates: those would draw traffic for other people's addresses. */
+    /**
+     * Returns the last valid version without the pools that have become smaller than its aggregates. Such aggregates
+     * would attract traffic for addresses outside the pool.
+     */
     static Advertisement withinPools(Advertisement last, List<Pool> pools) {
         Set<String> fitting = names(pools.stream()
                 .filter(pool -> last.pools().contains(pool.name()))
@@ -74,7 +77,8 @@ final class BgpAdvertisementReader {
                 fields.warn(
                         "spec.ipAddressPools[" + i + "]",
                         named.get(i),
-                        "is not an IPAddressPool in this namespace, so nothing is announced for it");
+                        "is not an IPAddressPool in this namespace, so nothing is announced for it; correct the"
+                                + " name, or create the pool");
             }
         }
         Set<String> wanted = Set.copyOf(named);
@@ -91,7 +95,7 @@ final class BgpAdvertisementReader {
             return length;
         }
         if (!spec.serviceSelectors().isEmpty()) {
-            fields.refuse(
+            fields.reject(
                     field,
                     length,
                     "would also cover Services that serviceSelectors exclude; remove either the"
@@ -100,7 +104,7 @@ final class BgpAdvertisementReader {
         for (Pool pool : pools) {
             for (IpRange range : pool.ranges()) {
                 if (range.family() == family && length < shortestPrefix(range)) {
-                    fields.refuse(
+                    fields.reject(
                             field,
                             length,
                             "would announce more than " + range + " of IPAddressPool " + pool.name()
@@ -112,14 +116,14 @@ final class BgpAdvertisementReader {
         return length;
     }
 
-    private List<CommunityValue> communities(CommunityNames names) {
+    private List<CommunityValue> communities(CommunityResolver names) {
         List<String> texts = fields.names("spec.communities", spec.communities());
         List<CommunityValue> values = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
             names.resolve("spec.communities[" + i + "]", texts.get(i), fields).ifPresent(values::add);
         }
         if (values.stream().mapToInt(value -> value.large() ? 12 : 4).sum() > MAX_COMMUNITY_BYTES) {
-            fields.refuse(
+            fields.reject(
                     "spec.communities",
                     "",
                     "has too many entries for one BGP message; at most 900 are allowed, and a large"

@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one object has or brings that is about to be stored. What another object may still bring (a profile, a Secret, a community's name) is not
- * asked for, and the problems of others are not held against it: a broken configuration must be open to repair. Functions, any thread.
+ * The admission check of one BGP resource. It ignores unresolved references to a profile, Secret or community, which
+ * may be created later. It also ignores the errors of other objects, so that users can repair a broken configuration.
+ * Immutable.
  *
- * @param problems on whatever node
- * @param clashes with other objects; none as long as there are problems
+ * @param problems the errors of the object itself, which apply on every node
+ * @param clashes the conflicts with other objects; empty if there are problems
  */
 public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<String> warnings) {
-    /** A problem on those nodes that both objects select. */
+    /** A conflict that occurs on the nodes that both objects select. */
     public record Clash(ConfigProblem problem, List<LabelSelector> ownNodes, List<LabelSelector> otherNodes) {
         boolean isEverywhere() {
             return ownNodes.isEmpty() && otherNodes.isEmpty();
@@ -30,63 +31,65 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         }
     }
 
-    /** Of a peer among all that are stored; one of its name is what it replaces. */
+    /** Checks a peer against the stored peers, except the one with the same name that it replaces. */
     public static BgpReview of(BGPPeer resource, List<BGPPeer> stored) {
-        Fields fields = new Fields(resource);
+        FieldValidator fields = new FieldValidator(resource);
         Peer peer = new PeerReader(resource, fields).read(Map.of(), Map.of());
         List<Clash> clashes = new ArrayList<>();
         for (BGPPeer each : without(resource, stored)) {
-            Fields ofOther = new Fields(each);
-            Peer other = new PeerReader(each, ofOther).read(Map.of(), Map.of());
-            if (lasting(ofOther).isEmpty() && Clashes.sameConnection(peer, other)) {
-                Fields together = new Fields(resource);
-                Clashes.refuseConnection(peer, other, together);
-                clashes.add(new Clash(together.problems().getFirst(), peer.nodeSelectors(), other.nodeSelectors()));
+            FieldValidator otherFields = new FieldValidator(each);
+            Peer other = new PeerReader(each, otherFields).read(Map.of(), Map.of());
+            if (ownProblems(otherFields).isEmpty() && ConflictRules.sameConnection(peer, other)) {
+                FieldValidator conflictFields = new FieldValidator(resource);
+                ConflictRules.rejectConnection(peer, other, conflictFields);
+                clashes.add(
+                        new Clash(conflictFields.problems().getFirst(), peer.nodeSelectors(), other.nodeSelectors()));
             }
         }
         return from(fields, clashes);
     }
 
-    /** Of an advertisement among all that are stored; one of its name is what it replaces. */
+    /** Checks an advertisement against the stored ones, except the one with the same name that it replaces. */
     public static BgpReview of(
             BGPAdvertisement resource, List<BGPAdvertisement> stored, List<Pool> pools, List<Community> communities) {
-        CommunityNames names = names(communities);
-        Fields fields = new Fields(resource);
+        CommunityResolver names = names(communities);
+        FieldValidator fields = new FieldValidator(resource);
         Advertisement own = new BgpAdvertisementReader(resource, fields).read(pools, names);
         List<Clash> clashes = new ArrayList<>();
         for (BGPAdvertisement each : without(resource, stored)) {
-            Fields ofOther = new Fields(each);
-            Advertisement other = new BgpAdvertisementReader(each, ofOther).read(pools, names);
-            Optional<Pool> contested = Clashes.contestedPool(own, other, pools);
-            if (lasting(ofOther).isEmpty() && contested.isPresent()) {
-                Fields together = new Fields(resource);
-                Clashes.refuseLocalPref(own, other, contested.get(), together);
-                clashes.add(new Clash(together.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
+            FieldValidator otherFields = new FieldValidator(each);
+            Advertisement other = new BgpAdvertisementReader(each, otherFields).read(pools, names);
+            Optional<Pool> conflicting = ConflictRules.conflictingPool(own, other, pools);
+            if (ownProblems(otherFields).isEmpty() && conflicting.isPresent()) {
+                FieldValidator conflictFields = new FieldValidator(resource);
+                ConflictRules.rejectLocalPref(own, other, conflicting.get(), conflictFields);
+                clashes.add(
+                        new Clash(conflictFields.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
             }
         }
         return from(fields, clashes);
     }
 
-    /** Of a Community among all that are stored; one of its name is what it replaces. */
+    /** Checks a Community against the stored ones, except the one with the same name that it replaces. */
     public static BgpReview of(Community resource, List<Community> stored) {
-        Fields fields = new Fields(resource);
+        FieldValidator fields = new FieldValidator(resource);
         names(without(resource, stored)).define(resource, fields);
         return from(fields, List.of());
     }
 
-    /** Of a profile, which depends on nothing else. */
+    /** Checks a profile, which does not depend on other objects. */
     public static BgpReview of(BFDProfile resource) {
-        Fields fields = new Fields(resource);
-        ProfileReader.read(resource, fields);
+        FieldValidator fields = new FieldValidator(resource);
+        BfdProfileReader.read(resource, fields);
         return from(fields, List.of());
     }
 
-    /** Whether the answer of {@link #problemsOn} depends on the nodes. */
+    /** Returns whether the result of {@link #problemsOn} depends on the nodes. */
     public boolean needsNodes() {
         return !clashes.stream().allMatch(Clash::isEverywhere);
     }
 
-    /** The problems, or else the clashes that arise on one of these nodes, given by their labels. */
+    /** Returns the object's own problems or, if it has none, its conflicts on the nodes with these labels. */
     public List<ConfigProblem> problemsOn(Collection<Map<String, String>> nodes) {
         return problems.isEmpty()
                 ? clashes.stream()
@@ -96,20 +99,23 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
                 : problems;
     }
 
-    private static BgpReview from(Fields fields, List<Clash> clashes) {
-        List<ConfigProblem> problems = lasting(fields);
-        return new BgpReview(problems, problems.isEmpty() ? clashes : List.of(), fields.warnings());
+    private static BgpReview from(FieldValidator fields, List<Clash> clashes) {
+        List<ConfigProblem> problems = ownProblems(fields);
+        return new BgpReview(
+                problems,
+                problems.isEmpty() ? clashes : List.of(),
+                fields.warnings().stream().map(ConfigProblem::toString).toList());
     }
 
-    private static List<ConfigProblem> lasting(Fields fields) {
+    private static List<ConfigProblem> ownProblems(FieldValidator fields) {
         return fields.problems().stream()
                 .filter(problem -> problem.rule() != ConfigProblem.Rule.UNRESOLVED_REFERENCE)
                 .toList();
     }
 
-    private static CommunityNames names(List<Community> communities) {
-        CommunityNames names = new CommunityNames();
-        communities.forEach(community -> names.define(community, new Fields(community)));
+    private static CommunityResolver names(List<Community> communities) {
+        CommunityResolver names = new CommunityResolver();
+        communities.forEach(community -> names.define(community, new FieldValidator(community)));
         return names;
     }
 

@@ -11,8 +11,14 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.Node;
+import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,8 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every kind of session with a real router, and what users are told when one does not come up. Each test has a router of its own. */
+/**
+ * Checks each kind of session with a real router, and the reports about sessions that fail. Each test has its own
+ * router.
+ */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("router")
@@ -41,7 +53,7 @@ class BgpSessionsIT {
         bgp = new BgpLab(Lab.withSharedApiServer().nodes(2).withoutGossip());
         node = bgp.lab.node("node-a");
         bgp.objects.apply("BFDProfile", "patient", "receiveInterval: 1000, detectMultiplier: 30");
-        bgp.startPrograms();
+        bgp.startComponents();
     }
 
     @BeforeEach
@@ -50,14 +62,14 @@ class BgpSessionsIT {
     }
 
     @AfterEach
-    void nothingIsLeftOfAPeerThatIsDeleted() {
+    void deletePeerAndAwaitRemovalOfItsMetrics() {
         bgp.objects.delete("BGPPeer", frr.toString());
         bgp.await(false, () -> bgp.speaker(node).metrics().text().contains("peer="));
         frr.kill();
     }
 
     @Test
-    void internalOverIpv6WithFourOctetsAndALocalPreference() {
+    void ibgpOverIpv6CarriesAFourOctetAsnAndALocalPreference() {
         frr.start(text -> text.replaceAll("6451[23]", "4200000001")
                         .replace(node.addresses().v4(), node.addresses().v6())
                 + " neighbor nodes password s3cret\n");
@@ -74,7 +86,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void localAsnSourceAddressRouterIdAndADevice() {
+    void aSessionUsesTheLocalAsnSourceAddressRouterIdAndDevice() {
         frr.start(
                 text -> text.replace(node.addresses().v4(), "198.51.100.91") + " neighbor nodes ttl-security hops 1\n");
         peer(
@@ -91,7 +103,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void unnumbered() {
+    void anUnnumberedSessionCarriesBothFamiliesWithBfd() {
         node.host()
                 .namespace()
                 .ipBatch(List.of(
@@ -107,7 +119,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void aRouterTwoHopsAway() {
+    void aRouterTwoHopsAwayGetsRoutesAndMultiHopBfd() {
         Host between = bgp.host("between");
         between.namespace().sysctl("ipv4/ip_forward", "1");
         between.namespace()
@@ -132,6 +144,120 @@ class BgpSessionsIT {
         bgp.await(1L, frr::bfdSessionsUp);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | enableGracefulRestart: false                 | false
+            false | enableGracefulRestart: true, disableMP: true | false
+            false | enableGracefulRestart: true                  | true
+            true  | enableGracefulRestart: false                 | true
+            """)
+    void aRouterWithStrictCapabilityMatchingGetsASession(
+            boolean routerHasIpv6, String settings, boolean needsFallback) {
+        frr.start(text -> (routerHasIpv6 ? text : text.replace("neighbor nodes activate", ""))
+                + " neighbor nodes strict-capability-match\n");
+        bgp.objects.peer(frr, settings + ", " + ONLY_NODE_A);
+        awaitRoute();
+        awaitEvent("SessionUp");
+        assertEquals(needsFallback, bgp.events(frr.toString()).contains("NOTIFICATION 2/7"));
+    }
+
+    /** DHCPv6 assigns a /128 address, and a router advertisement adds the route for the link. */
+    @ParameterizedTest
+    @ValueSource(ints = {64512, 64513})
+    void bfdIsSingleHopFromAHostAddress(int routerAsn) {
+        addLinkToRouter(
+                List.of("addr add 2001:db8:7::1/128 dev wan nodad", "route add 2001:db8:7::/64 dev wan"),
+                "addr add 2001:db8:7::100/64 dev lan nodad");
+        frr.start(text -> text.replace("64513", Integer.toString(routerAsn))
+                .replace(node.addresses().v4(), "2001:db8:7::1"));
+        peer("myASN: 64512, peerASN: " + routerAsn + ", bfdProfile: patient, peerAddress: '2001:db8:7::100'");
+        bgp.await(1L, frr::bfdSessionsUp);
+        assertFalse(frr.show("bfd peers").findPath("multihop").asBoolean(true));
+        node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void routesAreSentAgainWhenTheNextHopOfTheOtherFamilyChanges() {
+        addLinkToRouter(
+                List.of("addr add 203.0.113.210/31 dev wan", "addr add 2001:db8:8::2/64 dev wan nodad"),
+                "addr add 203.0.113.211/31 dev lan",
+                "addr add 2001:db8:8::100/64 dev lan nodad");
+        frr.start(text -> text.replace(node.addresses().v4(), "203.0.113.210"));
+        peer(ASNS + "dualStackAddressFamily: true, peerAddress: 203.0.113.211");
+        bgp.await(Set.of("2001:db8:8::2"), () -> frr.nextHops(PREFIX_V6));
+        node.host()
+                .namespace()
+                .ipBatch(List.of("addr add 2001:db8:9::2/64 dev wan nodad", "addr del 2001:db8:8::2/64 dev wan"));
+        bgp.await(Set.of("2001:db8:9::2"), () -> frr.nextHops(PREFIX_V6));
+        assertEquals(
+                1,
+                frr.show("bgp neighbors 203.0.113.210")
+                        .findPath("connectionsEstablished")
+                        .asInt());
+        node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void warningsAppearAsEventsAndNodeProblemsUntilTheyAreFixed() {
+        frr.start(text -> text.replaceAll(" neighbor nodes bfd.*", ""));
+        bgp.objects.peer(frr, "holdTime: 0s, " + ONLY_NODE_A);
+        awaitEvent("ConfigurationWarning: BGPPeer " + bgp.lab.namespace() + "/" + frr + ": spec.holdTime \"0s\"");
+        bgp.awaitText(
+                "AddressFamilyNotCarried: node \"node-a\" does not advertise 2001:db8:100::53",
+                () -> bgp.events("dns"));
+        bgp.awaitText("type=ConfigurationWarning", () -> bgp.conditions(node));
+        bgp.awaitText("type=AddressFamilyNotCarried", () -> bgp.conditions(node));
+
+        bgp.objects.peer(frr, "bfdProfile: patient, dualStackAddressFamily: true, " + ONLY_NODE_A);
+        awaitEvent("BfdDown");
+        bgp.awaitText("type=BfdDown", () -> bgp.conditions(node));
+        String metrics = bgp.speaker(node).metrics().text();
+        assertTrue(metrics.contains("metallb_bfd_session_down_events{peer=\"" + frr.address() + "\"} 0"), metrics);
+
+        frr.configure("neighbor nodes bfd");
+        bgp.await(false, () -> bgp.conditions(node).contains("reason=Warning"));
+    }
+
+    @Test
+    void aSuccessorIsExpectedOnlyWhileTheDaemonSetSelectsTheNode() {
+        Node other = bgp.lab.node("node-b");
+        Supplier<Boolean> expectsSuccessor =
+                () -> new SuccessorCheck(bgp.lab.kubernetes(), bgp.lab.namespace(), other.speakerPod(), other.name())
+                        .start()
+                        .join();
+        SpeakerDaemonSet daemonSet = new SpeakerDaemonSet(bgp.lab);
+        daemonSet.create("nodeSelector: {edge: 'true'}", other);
+        bgp.await(false, expectsSuccessor);
+        other.label("edge", "true");
+        assertTrue(expectsSuccessor.get());
+        // After an uninstall, the speaker's service account has no permissions.
+        Config withoutPermissions = new ConfigBuilder(bgp.lab.kubernetes().getConfiguration())
+                .withImpersonateUsername("uninstalled")
+                .build();
+        try (KubernetesClient denied =
+                new KubernetesClientBuilder().withConfig(withoutPermissions).build()) {
+            bgp.await(
+                    false,
+                    () -> new SuccessorCheck(denied, bgp.lab.namespace(), other.speakerPod(), other.name())
+                            .start()
+                            .join());
+        }
+        daemonSet.delete();
+        bgp.await(false, expectsSuccessor);
+    }
+
+    private void addLinkToRouter(List<String> onNode, String... onRouter) {
+        node.host()
+                .namespace()
+                .ipBatch(List.of(
+                        "link add wan type veth peer name lan netns "
+                                + frr.host().namespace().name(),
+                        "link set wan up"));
+        frr.host().namespace().ip("link", "set", "lan", "up");
+        frr.host().namespace().ipBatch(List.of(onRouter));
+        node.host().namespace().ipBatch(onNode);
+    }
+
     @Test
     void thePasswordFollowsItsSecret() {
         frr.start();
@@ -140,13 +266,13 @@ class BgpSessionsIT {
         awaitEvent("the BGPPeer has a password, but the router has none");
         frr.configure("neighbor nodes password second-s3cret");
         awaitEvent("the password probably differs");
-        bgp.objects.secret("password", BASIC_AUTH, "second-s3cret");
+        bgp.objects.secret("password", BASIC_AUTH, "\"second-s3cret\\n\"");
         awaitRoute();
         assertFalse(bgp.speaker(node).process().logTail(1000).contains("s3cret"));
     }
 
     @Test
-    void eachObstacleIsNamedWithWhatToChange() {
+    void eachConnectionFailureIsReportedWithAFix() {
         peer("myASN: 64512, peerASN: 65001, peerAddress: " + frr.address());
         awaitEvent("connection to " + frr.address() + ":179 refused");
         frr.start();
@@ -164,11 +290,12 @@ class BgpSessionsIT {
     }
 
     @Test
-    void moreThanTheRouterTakesAndItsRestart() {
+    void aPrefixLimitIsReportedAndTheSessionRecoversAfterARouterRestart() {
         Bird bird = new Bird(bgp.lab, frr.host());
         bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
         bgp.objects.peer(frr, ONLY_NODE_A);
-        // With an End-of-RIB behind the route too many, BIRD resets the connection before its NOTIFICATION is out.
+        // Wait for the first route. If an End-of-RIB follows the route that exceeds the limit, BIRD resets the
+        // connection before it has sent its NOTIFICATION.
         bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
         bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
         awaitEvent("the router's prefix limit is lower than the 2 that this node sends");
@@ -180,7 +307,7 @@ class BgpSessionsIT {
     }
 
     @Test
-    void theSessionOfAnotherProgramIsLeftAlone() {
+    void theSessionOfAnotherDaemonIsNotDisrupted() {
         frr.start();
         Bird other = new Bird(bgp.lab, node.host());
         other.start(_ -> "router id ROUTER_ID; protocol device {} protocol bgp { local as 64512; neighbor "
@@ -194,9 +321,9 @@ class BgpSessionsIT {
     }
 
     @Test
-    void whatIsMissingMakesJustItsNodeInvalidUntilItIsThere() {
+    void aMissingReferenceInvalidatesOnlyTheSelectedNodeUntilItIsCreated() {
         frr.start();
-        for (int madeAnew = 0; madeAnew < 2; madeAnew++) {
+        for (int round = 0; round < 2; round++) {
             bgp.objects.secret("late", "Opaque", "''");
             bgp.objects.peer(frr, ONLY_NODE_A);
             bgp.objects.apply(

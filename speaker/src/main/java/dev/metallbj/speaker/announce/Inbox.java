@@ -6,6 +6,7 @@ import dev.metallbj.speaker.packet.Claim;
 import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -135,11 +136,15 @@ public final class Inbox {
         }
     }
 
-    /** Moves the claims. */
-    void drainClaims(Collection<Claim> target) {
-        for (Target key : observed.keySet()) {
-            Optional.ofNullable(observed.remove(key)).ifPresent(target::add);
+    /** Passes on the claims that did not wake the loop. They arrived at some time since the previous call. */
+    void drainObserved(Consumer<Claim> target) {
+        for (Target key : List.copyOf(observed.keySet())) {
+            Optional.ofNullable(observed.remove(key)).ifPresent(target);
         }
+    }
+
+    /** Moves the other claims. */
+    void drainClaims(Collection<Claim> target) {
         claims.drainTo(target);
     }
 }

@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
-import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.BgpConfig;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
@@ -31,6 +29,7 @@ import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
 import dev.metallbj.speaker.bgp.routes.RouteRules;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
+import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import dev.metallbj.speaker.kubernetes.ClusterCaches;
 import dev.metallbj.speaker.kubernetes.ClusterFollower;
 import dev.metallbj.speaker.report.BgpStatuses;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -52,18 +52,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides about the Services that have changed, and hands the routes to the sessions. No router is dialled before everything has been read and decided: half
- * a list would make it move traffic twice. Public methods are for any thread.
+ * Computes the routes of changed Services and passes them to the sessions. It connects to routers only after it has
+ * processed all Services, because an incomplete set of routes would move traffic twice. The public methods are
+ * thread-safe.
  */
 public final class BgpAnnouncer implements ClusterFollower {
     private static final Logger LOG = LoggerFactory.getLogger(BgpAnnouncer.class);
-    private static final int SAID_AT_ONCE = 50;
+    private static final int REPORT_BATCH_SIZE = 50;
 
-    /** A rolling update waits no longer than this for a speaker's sessions. */
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    /** The longest time that a rolling update waits for a new speaker's sessions. */
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Beyond the drain time, for the last messages. */
-    private static final Duration LAST_WORDS = Duration.ofMillis(1_200);
+    /** The time allowed after the drain for the withdrawals and the NOTIFICATION. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(1_200);
 
     /** The parts of the speaker that BGP shares with layer 2. */
     public record Shared(
@@ -77,40 +78,48 @@ public final class BgpAnnouncer implements ClusterFollower {
 
     private final BgpSettings settings;
     private final ClusterCaches cluster;
-    private final SpeakerReports reports;
+
     private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("bgp-routes");
     private final BgpCaches caches;
     private final BgpStatuses statuses;
     private final PeerMetrics metrics;
-    private final ServiceLog serviceLog;
-    private final SessionLog sessionLog;
+    private final ServiceReporter serviceReporter;
+    private final SessionReporter sessionReporter;
+    private final ConfigurationReporter configurationReporter;
+    private final UncarriedFamilyReporter uncarriedFamilies;
+    private final SuccessorCheck successorCheck;
     private final LocalDelay localDelay;
     private final Optional<Health.Condition> starting;
     private final RouteTable table = new RouteTable();
     private final Set<String> changedServices = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean configChanged = new AtomicBoolean(true);
-    private final AtomicBoolean turnDue = new AtomicBoolean();
+    private final AtomicBoolean reconcileScheduled = new AtomicBoolean();
 
     private Optional<RouteRules> rules = Optional.empty();
-    private List<ConfigProblem> problems = List.of();
+
     private boolean retryDue;
     private volatile Optional<Set<String>> advertisedPools = Optional.empty();
     private volatile Optional<SessionLoop> sessions = Optional.empty();
+    private volatile boolean usesGracefulRestart;
     private volatile boolean leaving;
-    private volatile long leftBy;
+    private volatile long shutdownDeadline;
 
-    /** Nothing is read before {@link #start}. */
+    /** Creates the announcer, which reads nothing before {@link #start}. */
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
         this.settings = settings;
         cluster = shared.cluster();
-        reports = shared.reports();
+        SpeakerReports reports = shared.reports();
         caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
         statuses = reports.bgpStatuses();
         metrics = new PeerMetrics(shared.metrics());
-        serviceLog = new ServiceLog(settings.node(), cluster, shared.announced(), statuses, table);
-        sessionLog = new SessionLog(settings.node(), thread, caches, shared.events(), statuses, this::noteStarted);
+        serviceReporter = new ServiceReporter(settings.node(), cluster, shared.announced(), statuses, table);
+        sessionReporter = new SessionReporter(
+                settings.node(), thread, caches, shared.events(), statuses, reports, this::updateReadiness);
+        configurationReporter = new ConfigurationReporter(caches, shared.events(), reports);
+        uncarriedFamilies = new UncarriedFamilyReporter(settings.node(), cluster, reports);
+        successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
-        // A speaker that is ready stays so when the first peer is made.
+        // A speaker that is already ready stays ready when the first peer is created.
         starting = shared.health().missing().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -120,19 +129,19 @@ public final class BgpAnnouncer implements ClusterFollower {
     public void start() {
         cluster.follow(this);
         caches.start();
-        starting.ifPresent(ready -> after(START_LIMIT, ready::holds));
+        starting.ifPresent(ready -> schedule(READINESS_TIMEOUT, ready::holds));
     }
 
     @Override
     public void serviceChanged(String service) {
         changedServices.add(service);
-        wake();
+        scheduleReconcile();
     }
 
     @Override
     public void clusterChanged() {
         configChanged.set(true);
-        wake();
+        scheduleReconcile();
     }
 
     @Override
@@ -140,43 +149,50 @@ public final class BgpAnnouncer implements ClusterFollower {
         return advertisedPools.map(pools -> pools.contains(pool)).orElse(true);
     }
 
-    /** An interface or address of the node has changed. */
+    /** Notifies the sessions that an interface or address of the node has changed. */
     public void linksChanged() {
-        sessions.ifPresent(SessionLoop::dialSoon);
+        sessions.ifPresent(SessionLoop::linksChanged);
     }
 
     /**
-     * Begins to end all sessions without losing traffic.
+     * Starts to close all sessions without losing traffic.
      *
-     * @param isReplaced whether another speaker follows on this node
+     * @param isReplaced whether the Pod is being deleted from a node that stays in service
      */
     public void leave(boolean isReplaced) {
         leaving = true;
-        leftBy = System.nanoTime() + settings.drainTime().plus(LAST_WORDS).toNanos();
-        sessions.ifPresent(loop -> loop.leave(isReplaced, settings.drainTime()));
+        boolean needsCheck = isReplaced && usesGracefulRestart;
+        shutdownDeadline = System.nanoTime()
+                + settings.drainTime()
+                        .plus(CLOSE_TIMEOUT)
+                        .plus(needsCheck ? SuccessorCheck.TIMEOUT : Duration.ZERO)
+                        .toNanos();
+        CompletableFuture<Boolean> keepRoutes =
+                needsCheck ? successorCheck.start() : CompletableFuture.completedFuture(false);
+        var _ = keepRoutes.thenAccept(keep -> sessions.ifPresent(loop -> loop.leave(keep, settings.drainTime())));
     }
 
-    /** Waits until the sessions have ended, or should have; returns whether they have. */
+    /** Waits until the sessions are closed or the shutdown deadline passes, and returns whether they are closed. */
     public boolean awaitLeft() throws InterruptedException {
         Optional<SessionLoop> loop = sessions;
-        return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(leftBy - System.nanoTime()));
+        return loop.isEmpty() || loop.get().awaitEnd(Duration.ofNanos(shutdownDeadline - System.nanoTime()));
     }
 
-    private void wake() {
-        if (turnDue.compareAndSet(false, true)) {
+    private void scheduleReconcile() {
+        if (reconcileScheduled.compareAndSet(false, true)) {
             thread.execute(() -> {
-                turnDue.set(false); // before looking: what comes meanwhile is looked at again
+                reconcileScheduled.set(false); // Clear this first, so that a concurrent change schedules another run.
                 try {
-                    turn();
-                } catch (IOException | RuntimeException defect) {
-                    LOG.atError().setCause(defect).log("unexpected failure while computing BGP routes");
+                    reconcile();
+                } catch (IOException | RuntimeException e) {
+                    LOG.atError().setCause(e).log("unexpected failure while computing BGP routes");
                     retryLater();
                 }
             });
         }
     }
 
-    private void turn() throws IOException {
+    private void reconcile() throws IOException {
         if (leaving || !cluster.isConfigRead()) {
             return;
         }
@@ -197,11 +213,11 @@ public final class BgpAnnouncer implements ClusterFollower {
         if (reconfigured || !changes.isEmpty()) {
             send(rules.get(), changes);
         }
-        noteStarted();
-        if (serviceLog.flush(SAID_AT_ONCE)) {
+        updateReadiness();
+        if (serviceReporter.flush(REPORT_BATCH_SIZE)) {
             statuses.begin();
         } else {
-            wake();
+            scheduleReconcile();
         }
     }
 
@@ -214,7 +230,7 @@ public final class BgpAnnouncer implements ClusterFollower {
                 pools.pools(),
                 node.labels(),
                 rules.map(RouteRules::config).orElse(BgpConfig.EMPTY));
-        report(parsed);
+        configurationReporter.report(parsed);
         Optional<Set<String>> advertised =
                 Optional.of(objects.peers().isEmpty() ? Set.of() : advertisedPools(objects, pools.pools()));
         if (!advertised.equals(advertisedPools)) {
@@ -226,86 +242,85 @@ public final class BgpAnnouncer implements ClusterFollower {
         if (!rules.equals(Optional.of(next))) {
             rules = Optional.of(next);
             table.configure(next.config());
+            usesGracefulRestart = next.config().peers().stream().anyMatch(Peer::gracefulRestart);
             changedServices.addAll(table.services());
             cluster.forEachService(changedServices::add);
         }
     }
 
-    /** On whatever node. */
+    /** Returns the pools that any advertisement selects, on any node. */
     private static Set<String> advertisedPools(BgpObjects objects, List<Pool> pools) {
         return objects.advertisements().stream()
-                .flatMap(one -> StoredAdvertisement.read(one, pools).pools().stream())
+                .flatMap(advertisement -> StoredAdvertisement.read(advertisement, pools).pools().stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private void report(ParsedBgp parsed) {
-        reports.readBgp(parsed.problems(), parsed.warnings());
-        if (!parsed.problems().isEmpty() && !parsed.problems().equals(problems)) {
-            LOG.atWarn()
-                    .addKeyValue("event", "configuration")
-                    .addKeyValue("problems", new ParsedConfig.Invalid(parsed.problems()).summary())
-                    .log("some BGP objects are invalid: each keeps its last valid version or is"
-                            + " ignored; all other objects stay in effect");
-        }
-        problems = parsed.problems();
-    }
-
-    private void decide(RouteRules present, String service, boolean isFirst) {
+    private void decide(RouteRules currentRules, String service, boolean isFirst) {
         Optional<Announce> before = table.get(service);
         Lookup lookup = cluster.service(service);
         RouteDecision decision = switch (lookup) {
-            case Lookup.Present(ServiceView view) -> present.decide(view, before);
+            case Lookup.Present(ServiceView view) -> currentRules.decide(view, before);
             case Lookup.Absent(String reason) -> new Withhold(reason);
         };
-        if (decision instanceof Announce announce && announce.peers().isEmpty()) {
-            decision = new Withhold("noPeers");
+        if (decision instanceof Announce announce) {
+            currentRules
+                    .uncarriedIp(announce)
+                    .ifPresentOrElse(
+                            ip -> uncarriedFamilies.add(service, announce.pool(), ip),
+                            () -> uncarriedFamilies.remove(service));
+            if (announce.peers().isEmpty()) {
+                decision = new Withhold("noPeers");
+            }
+        } else {
+            uncarriedFamilies.remove(service);
         }
         boolean isLocal = lookup instanceof Lookup.Present(ServiceView view)
                 && view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL;
-        if (localDelay.holdsBack(
+        if (localDelay.shouldDelay(
                 service, isLocal && !isFirst && before.isEmpty() && decision instanceof Announce, System.nanoTime())) {
-            after(settings.localDelay(), () -> serviceChanged(service));
+            schedule(settings.localDelay(), () -> serviceChanged(service));
             return;
         }
         table.put(service, decision);
-        serviceLog.decided(service, before, decision);
+        serviceReporter.decided(service, before, decision);
     }
 
-    private void send(RouteRules present, Map<Cidr, Route> changes) throws IOException {
-        List<Peer> peers = present.config().peers();
+    private void send(RouteRules currentRules, Map<Cidr, Route> changes) throws IOException {
+        List<Peer> peers = currentRules.config().peers();
         if (sessions.isEmpty() && !peers.isEmpty()) {
-            sessions = Optional.of(new SessionLoop(metrics, sessionLog, BgpAnnouncer::sessionsFailed));
+            sessions = Optional.of(new SessionLoop(metrics, sessionReporter, BgpAnnouncer::haltAfterLoopFailure));
         }
-        // After a reboot the speaker may be there before kube-proxy.
-        boolean depreferred = settings.depreferCordoned() && present.node().unschedulable() || !cluster.hasBeenReady();
-        sessions.ifPresent(
-                loop -> loop.apply(new SessionLoop.Plan(peers, changes, depreferred, identifier(present.node()))));
+        // After a reboot, the speaker can start before kube-proxy.
+        boolean depreferred =
+                settings.depreferCordoned() && currentRules.node().unschedulable() || !cluster.hasBeenReady();
+        sessions.ifPresent(loop ->
+                loop.apply(new SessionLoop.Plan(peers, changes, depreferred, defaultRouterId(currentRules.node()))));
         if (peers.isEmpty()) {
             sessions = Optional.empty();
         }
     }
 
-    /** Routers must not go on with routes that nobody looks after; the kubelet starts another speaker. */
-    private static void sessionsFailed(Throwable defect) {
-        LOG.atError().setCause(defect).log("unexpected failure in the BGP session loop, stopping");
+    /** Exits, so that routers drop the routes that are no longer maintained. The kubelet restarts the speaker. */
+    private static void haltAfterLoopFailure(Throwable e) {
+        LOG.atError().setCause(e).log("unexpected failure in the BGP session loop, stopping");
         Runtime.getRuntime().halt(1);
     }
 
-    /** Its IPv4 address, or else what MetalLB makes of its name. */
-    private static int identifier(NodeView node) {
+    /** Returns the node's IPv4 address or, as MetalLB does, a checksum of its name. */
+    private static int defaultRouterId(NodeView node) {
         return node.addresses().stream()
                 .filter(IpAddress::isV4)
                 .findFirst()
                 .map(IpAddress::v4Bits)
                 .orElseGet(() -> {
-                    CRC32 sum = new CRC32();
-                    sum.update(node.name().getBytes(UTF_8));
-                    return Integer.reverseBytes((int) Math.max(1, sum.getValue()));
+                    CRC32 checksum = new CRC32();
+                    checksum.update(node.name().getBytes(UTF_8));
+                    return Integer.reverseBytes((int) Math.max(1, checksum.getValue()));
                 });
     }
 
-    private void noteStarted() {
-        if (rules.isPresent() && rules.get().config().peers().stream().allMatch(sessionLog::wasTried)) {
+    private void updateReadiness() {
+        if (rules.isPresent() && rules.get().config().peers().stream().allMatch(sessionReporter::wasAttempted)) {
             starting.ifPresent(Health.Condition::holds);
         }
     }
@@ -313,14 +328,14 @@ public final class BgpAnnouncer implements ClusterFollower {
     private void retryLater() {
         if (!retryDue) {
             retryDue = true;
-            after(BgpCaches.SECRET_PATIENCE, () -> {
+            schedule(BgpCaches.SECRET_SYNC_TIMEOUT, () -> {
                 retryDue = false;
                 clusterChanged();
             });
         }
     }
 
-    private void after(Duration delay, Runnable task) {
+    private void schedule(Duration delay, Runnable task) {
         var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -1,20 +1,26 @@
 package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.datapath.judgement.AdvertisedPool;
-import dev.metallbj.speaker.datapath.judgement.DataPathJudge;
+import dev.metallbj.speaker.datapath.judgement.DataPathAnalyzer;
 import dev.metallbj.speaker.datapath.judgement.Finding;
 import dev.metallbj.speaker.datapath.judgement.KernelSettings;
+import dev.metallbj.speaker.datapath.judgement.NetworkSnapshot;
 import dev.metallbj.speaker.datapath.judgement.Risk;
-import dev.metallbj.speaker.datapath.judgement.Situation;
+import dev.metallbj.speaker.datapath.judgement.SubnetCheck;
+import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.link.LocalAddress;
 import dev.metallbj.speaker.link.NodeNetwork;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,71 +32,97 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the node every minute, since kernel parameters change without a sign, and within some seconds when interfaces, addresses or the
- * configuration have changed. What is found is said once, and once more when it is over.
+ * Checks the node's data path within seconds after its inputs change, and every minute because kernel parameters change
+ * without a notification. It reports each finding when it appears and logs when it is resolved.
  *
- * <p>One slow thread of its own; the snapshots it asks for are read from any thread.
+ * <p>The check runs on its own thread.
  */
 public final class DataPathCheck {
     /**
-     * What is looked at; each is asked at each look and returns at once.
+     * The inputs of the check. Each must be thread-safe and must not block.
      *
      * @param network the node's interfaces and addresses
-     * @param config pools and advertisements in force
-     * @param nodes of the cluster, this one among them
+     * @param config the pools and advertisements in effect
+     * @param nodes all nodes of the cluster, including this one
+     * @param group the other speakers, which gossip their subnets
+     * @param announced the namespace/name of each Service that this node announces
+     * @param serviceIps returns the IPs of a Service
      */
     public record Sources(
-            Supplier<NodeNetwork> network, Supplier<Config> config, Supplier<Collection<NodeView>> nodes) {}
+            Supplier<NodeNetwork> network,
+            Supplier<Config> config,
+            Supplier<Collection<NodeView>> nodes,
+            Supplier<Group> group,
+            Supplier<Set<String>> announced,
+            Function<String, List<IpAddress>> serviceIps) {}
 
-    /** Where a warning goes besides the log. */
+    /** Emits a Warning Event on this Node. Must not block. */
     @FunctionalInterface
     public interface NodeWarnings {
-        /** Must not block. */
         void warn(String reason, String message);
+    }
+
+    /** Emits a Warning Event on a Service, given by namespace/name. Must not block. */
+    @FunctionalInterface
+    public interface ServiceWarnings {
+        void warn(String service, String reason, String message);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(DataPathCheck.class);
     private static final String REASON = "DataPathRisk";
-    private static final Duration LOOK = Duration.ofSeconds(60);
-    /** Between two glances at whether something has changed; also how long a burst of changes is let pass. */
-    private static final Duration GLANCE = Duration.ofSeconds(3);
+    private static final String OUTSIDE_SUBNET_REASON = "AnnouncedOutsideSubnet";
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(60);
+    /** How often the inputs are polled for changes. A burst of changes within this time causes one check. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
-    /** Findings that are remembered so that they are not said to the Node again; a node has a handful. */
-    private static final int MOST_SAID = 256;
+    /** Limits the findings that are remembered to avoid repeated Events. A node normally has only a few. */
+    private static final int MAX_REPORTED_FINDINGS = 256;
 
     private static final int STACK_BYTES = 192 * 1024;
 
     private final String node;
     private final Sources sources;
     private final NodeWarnings warnings;
+    private final ServiceWarnings serviceWarnings;
     private final Consumer<List<Finding>> listener;
     private final GaugeFamily gauge;
-    private final KernelFiles files = new KernelFiles(KernelFiles.PROC);
+    private final ProcReader files = new ProcReader(ProcReader.PROC);
     private final Thread thread;
 
-    private final Set<String> saidOnNode = new HashSet<>();
-    private Map<String, Finding> present = Map.of();
-    private NodeNetwork networkSeen = NodeNetwork.NONE;
-    private Config configSeen = Config.EMPTY;
-    private long lookedAt;
+    private final Set<String> reportedOnNode = new HashSet<>();
+    private Map<String, Finding> activeFindings = Map.of();
+    private NodeNetwork lastNetwork = NodeNetwork.NONE;
+    private Config lastConfig = Config.EMPTY;
+    private Map<NetworkDigest, String> lastOtherSubnets = Map.of();
+    private Set<String> lastAnnounced = Set.of();
+    private long checkedAt;
 
     /**
-     * Declares {@code metallb_speaker_data_path_risk{kind}}; {@link #start} begins.
+     * Registers {@code metallb_speaker_data_path_risk}. The check does not run before {@link #start}.
      *
-     * @param node name of this node
-     * @param listener gets all that is wrong at present, when that has changed
+     * @param node the name of this node
+     * @param listener receives all current findings whenever they change
      */
     public DataPathCheck(
-            String node, Sources sources, NodeWarnings warnings, Consumer<List<Finding>> listener, Metrics metrics) {
+            String node,
+            Sources sources,
+            NodeWarnings warnings,
+            ServiceWarnings serviceWarnings,
+            Consumer<List<Finding>> listener,
+            Metrics metrics) {
         this.node = node;
         this.sources = sources;
         this.warnings = warnings;
+        this.serviceWarnings = serviceWarnings;
         this.listener = listener;
         this.gauge = metrics.gauge(
                 "metallb_speaker_data_path_risk",
@@ -108,30 +140,67 @@ public final class DataPathCheck {
     }
 
     private void run() {
-        lookedAt = System.nanoTime() - LOOK.toNanos();
+        checkedAt = System.nanoTime() - CHECK_INTERVAL.toNanos();
         while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(this, GLANCE.toNanos());
+            LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
             try {
-                lookIfDue(System.nanoTime());
-            } catch (RuntimeException defect) {
-                LOG.atError().setCause(defect).log("the data path could not be checked");
+                checkIfDue(System.nanoTime());
+            } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("the data path could not be checked");
             }
         }
     }
 
-    private void lookIfDue(long now) {
+    private void checkIfDue(long now) {
         NodeNetwork network = sources.network().get();
         Config config = sources.config().get();
-        boolean changed = !network.equals(networkSeen) || !config.equals(configSeen);
-        if (changed || now - lookedAt >= LOOK.toNanos()) {
-            lookedAt = now;
-            networkSeen = network;
-            configSeen = config;
-            report(DataPathJudge.judge(situation(network, config)));
+        Map<NetworkDigest, String> otherSubnets = otherSubnets(network);
+        // In the usual case, all nodes are in the same subnets and the announced Services do not matter.
+        Set<String> announced =
+                otherSubnets.isEmpty() ? Set.of() : sources.announced().get();
+        boolean changed = !network.equals(lastNetwork)
+                || !config.equals(lastConfig)
+                || !otherSubnets.equals(lastOtherSubnets)
+                || !announced.equals(lastAnnounced);
+        if (changed || now - checkedAt >= CHECK_INTERVAL.toNanos()) {
+            checkedAt = now;
+            lastNetwork = network;
+            lastConfig = config;
+            lastOtherSubnets = otherSubnets;
+            lastAnnounced = Set.copyOf(announced);
+            NetworkSnapshot snapshot = snapshot(network, config);
+            List<Finding> findings = new ArrayList<>(DataPathAnalyzer.analyze(snapshot));
+            findings.addAll(SubnetCheck.check(
+                    node,
+                    lastAnnounced.stream().collect(Collectors.toMap(service -> service, sources.serviceIps())),
+                    otherSubnets,
+                    snapshot.routes()));
+            report(findings);
         }
     }
 
-    private Situation situation(NodeNetwork network, Config config) {
+    /** Returns the subnets that only other nodes have an address in, each with the first of those nodes by name. */
+    private Map<NetworkDigest, String> otherSubnets(NodeNetwork network) {
+        Map<NetworkDigest, String> subnets = new HashMap<>();
+        sources.group().get().peers().forEach((name, peer) -> {
+            if (peer.isLive() && peer.meta().isPresent()) {
+                for (MemberMeta.Interface link : peer.meta().get().interfaces()) {
+                    for (NetworkDigest subnet :
+                            link.reach().map(MemberMeta.Reach::networks).orElse(List.of())) {
+                        subnets.merge(subnet, name, BinaryOperator.minBy(String::compareTo));
+                    }
+                }
+            }
+        });
+        for (LocalAddress address : network.addresses()) {
+            if (!subnets.isEmpty()) {
+                subnets.remove(NetworkDigest.containing(address.ip(), address.prefixLength()));
+            }
+        }
+        return subnets;
+    }
+
+    private NetworkSnapshot snapshot(NodeNetwork network, Config config) {
         List<Link> links = new ArrayList<>();
         Map<String, KernelSettings> settings = new HashMap<>();
         for (Link link : network.links().all()) {
@@ -145,7 +214,7 @@ public final class DataPathCheck {
         for (Pool pool : config.pools()) {
             pools.add(new AdvertisedPool(pool, interfaces(config.advertisementsOf(pool.name()), labels)));
         }
-        return new Situation(links, network.addresses(), settings, files.routes(), pools);
+        return new NetworkSnapshot(links, network.addresses(), settings, files.routes(), pools);
     }
 
     private Map<String, String> ownLabels() {
@@ -175,11 +244,11 @@ public final class DataPathCheck {
         for (Finding finding : findings) {
             now.put(finding.key(), finding);
             risks.add(finding.risk());
-            if (!present.containsKey(finding.key())) {
-                appeared(finding);
+            if (!activeFindings.containsKey(finding.key())) {
+                reportNew(finding);
             }
         }
-        for (Finding before : present.values()) {
+        for (Finding before : activeFindings.values()) {
             if (!now.containsKey(before.key())) {
                 LOG.atInfo()
                         .addKeyValue("event", "dataPathRiskGone")
@@ -191,22 +260,24 @@ public final class DataPathCheck {
         for (Risk risk : Risk.values()) {
             gauge.set(risks.contains(risk) ? 1 : 0, risk.label());
         }
-        if (!now.equals(present)) {
+        if (!now.equals(activeFindings)) {
             listener.accept(findings);
         }
-        present = now;
+        activeFindings = now;
     }
 
-    private void appeared(Finding finding) {
+    private void reportNew(Finding finding) {
         (finding.risk().isWarning() ? LOG.atWarn() : LOG.atInfo())
                 .addKeyValue("event", "dataPathRisk")
                 .addKeyValue("kind", finding.risk().label())
                 .addKeyValue("subject", finding.subject())
                 .log(finding.message());
-        if (saidOnNode.size() >= MOST_SAID) {
-            saidOnNode.clear();
+        if (reportedOnNode.size() >= MAX_REPORTED_FINDINGS) {
+            reportedOnNode.clear();
         }
-        if (finding.risk().isWarning() && saidOnNode.add(finding.key())) {
+        if (finding.risk() == Risk.OUTSIDE_SUBNET) {
+            serviceWarnings.warn(finding.subject(), OUTSIDE_SUBNET_REASON, finding.message());
+        } else if (finding.risk().isWarning() && reportedOnNode.add(finding.key())) {
             warnings.warn(REASON, finding.message());
         }
     }

@@ -50,6 +50,7 @@ public final class SpeakerReports implements AnnouncedServices {
     private final AtomicBoolean awayTold = new AtomicBoolean();
     private final NodeReports nodeReports;
     private final ClientMetrics metrics;
+    private volatile Optional<GossipReporter> gossip = Optional.empty();
     private boolean begun;
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
@@ -93,6 +94,18 @@ public final class SpeakerReports implements AnnouncedServices {
         machine.timer().after(LONG_START, this::beginConfiguration);
     }
 
+    /** Starts to report the election inputs, given the values of the speaker's flags. Call it once. */
+    public GossipReporter reportElection(boolean ignoreExcludeLabel, int gossipPort) {
+        GossipReporter reporter = new GossipReporter(node, ignoreExcludeLabel, gossipPort, machine, nodeReports);
+        gossip = Optional.of(reporter);
+        return reporter;
+    }
+
+    @Override
+    public void deadPeerProbed(String peer, boolean replied) {
+        gossip.ifPresent(reporter -> reporter.probed(peer, replied));
+    }
+
     /** The pools and advertisements have been read, and mean this. */
     public void read(ParsedConfig meaning) {
         machine.owner().execute(() -> {
@@ -123,6 +136,11 @@ public final class SpeakerReports implements AnnouncedServices {
     @Override
     public void announced(String service, Interfaces interfaces, boolean tookOver) {
         statuses.announced(service, interfaces, tookOver);
+    }
+
+    /** Returns a live view of the namespace/name of each Service that this node announces in layer 2 mode. */
+    public Set<String> announcedServices() {
+        return statuses.services();
     }
 
     @Override
@@ -168,7 +186,7 @@ public final class SpeakerReports implements AnnouncedServices {
     private static Severity severity(Risk risk) {
         return switch (risk) {
             case KERNEL_ANSWERS, IPVS_WITHOUT_STRICT_ARP -> Severity.ERROR;
-            case REVERSE_PATH_FILTER -> Severity.WARNING;
+            case REVERSE_PATH_FILTER, OUTSIDE_SUBNET -> Severity.WARNING;
             case NO_ADDRESS, OTHER_NETWORK -> Severity.HINT;
         };
     }

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The series about sessions, under MetalLB's names. Those of a peer that is gone disappear. On the sessions' thread. */
+/**
+ * Maintains the session metrics, which use MetalLB's names. A removed peer's series are deleted. Used only on the
+ * session loop.
+ */
 public final class PeerMetrics {
     private static final String[] LABELS = {"peer", "vrf"};
 
-    /** The messages in one direction. */
+    /** The message counters for one direction. */
     private record Messages(CounterFamily all, Map<MessageType, CounterFamily> byType) {}
 
     private final Messages sent;
@@ -29,7 +32,7 @@ public final class PeerMetrics {
     private final CounterFamily bfdUps;
     private final CounterFamily bfdDowns;
 
-    /** Declares the families. */
+    /** Registers the metrics. */
     public PeerMetrics(Metrics metrics) {
         up = metrics.gauge("metallb_bgp_session_up", "1 if the BGP session is established, else 0", LABELS);
         announced = metrics.gauge(
@@ -70,12 +73,18 @@ public final class PeerMetrics {
                 metrics.counter("metallb_bfd_session_down_events", "Number of times the BFD session went down", LABELS);
     }
 
-    void show(PeerStatus status) {
+    void publish(PeerStatus status) {
         Peer.Transport peer = status.peer().transport();
         up.set(status.isUp() ? 1 : 0, labels(peer));
         announced.set(status.announced(), labels(peer));
         pending.set(status.wanted(), labels(peer));
+        // Counters start at 0, or increase() would miss their first increment.
+        for (Messages messages : List.of(sent, received)) {
+            messages.all().series(labels(peer));
+            messages.byType().values().forEach(family -> family.series(labels(peer)));
+        }
         if (status.peer().bfd().isPresent()) {
+            List.of(bfdSent, bfdReceived, bfdUps, bfdDowns).forEach(family -> family.series(bfdLabels(peer)));
             bfdUp.set(status.bfdUp() ? 1 : 0, bfdLabels(peer));
         } else {
             bfdUp.remove(bfdLabels(peer));
@@ -102,12 +111,12 @@ public final class PeerMetrics {
         (isUp ? bfdUps : bfdDowns).series(bfdLabels(peer)).increment();
     }
 
-    /** Whether both have the same series. */
-    static boolean areAlike(Peer.Transport one, Peer.Transport other) {
+    /** Returns whether both transports map to the same series. */
+    static boolean haveSameLabels(Peer.Transport one, Peer.Transport other) {
         return Arrays.equals(labels(one), labels(other));
     }
 
-    void forget(Peer.Transport peer) {
+    void removeSeries(Peer.Transport peer) {
         for (Messages messages : List.of(sent, received)) {
             messages.all().remove(labels(peer));
             messages.byType().values().forEach(family -> family.remove(labels(peer)));

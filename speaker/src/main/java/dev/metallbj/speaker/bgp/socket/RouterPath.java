@@ -3,7 +3,8 @@ package dev.metallbj.speaker.bgp.socket;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.speaker.bgp.state.LocalEnd;
+import dev.metallbj.speaker.bgp.state.LocalEndpoint;
+import dev.metallbj.speaker.datapath.ProcReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,17 +13,18 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The way from this node to a router, as the kernel would take it now.
+ * The path that the kernel uses from this node to a router.
  *
- * @param device the interface or VRF that sockets are bound to; empty = none
+ * @param device the interface or VRF to bind sockets to, or empty for none
  */
-public record RouterPath(InetAddress source, InetAddress router, String device, LocalEnd local) {
+public record RouterPath(InetAddress source, InetAddress router, String device, LocalEndpoint local) {
     /**
-     * Blocks, on an unnumbered link for seconds.
+     * Determines the current path. This blocks, for several seconds on an unnumbered link.
      *
-     * @throws IOException with what to change
+     * @throws IOException if there is no path; the message suggests a fix
      */
     public static RouterPath find(Peer.Transport transport) throws IOException {
         InetAddress router = transport.address().isPresent()
@@ -30,24 +32,47 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 : RouterDiscovery.find(transport.link());
         String device = transport.link().isEmpty() ? transport.vrf() : transport.link();
         InetAddress source = source(transport, router, device);
-        NetworkInterface link = transport.link().isEmpty()
-                ? NetworkInterface.getByInetAddress(source)
-                : NetworkInterface.getByName(transport.link());
-        List<InterfaceAddress> addresses = link == null ? List.of() : link.getInterfaceAddresses();
-        List<IpAddress> others = addresses.stream()
-                .map(InterfaceAddress::getAddress)
-                .filter(one -> !one.isLoopbackAddress())
-                .map(RouterPath::ip)
-                .sorted()
-                .toList();
         return new RouterPath(
                 source,
                 router,
                 device,
-                new LocalEnd(ip(source), others, addresses.stream().anyMatch(one -> isIn(one, ip(router)))));
+                localEndpoint(transport, source, router).orElse(new LocalEndpoint(ip(source), List.of(), false)));
     }
 
-    /** Connecting a datagram socket asks the routing table, and sends nothing. */
+    /**
+     * Reads the current addresses of the interface that has the source address. Blocks briefly.
+     *
+     * @return empty if the node no longer has the source address
+     */
+    public Optional<LocalEndpoint> readLocalEndpoint(Peer.Transport transport) throws IOException {
+        return localEndpoint(transport, source, router);
+    }
+
+    private static Optional<LocalEndpoint> localEndpoint(
+            Peer.Transport transport, InetAddress source, InetAddress router) throws IOException {
+        NetworkInterface link = transport.link().isEmpty()
+                ? NetworkInterface.getByInetAddress(source)
+                : NetworkInterface.getByName(transport.link());
+        if (link == null) {
+            return Optional.empty();
+        }
+        List<InterfaceAddress> addresses = link.getInterfaceAddresses();
+        List<IpAddress> others = addresses.stream()
+                .map(InterfaceAddress::getAddress)
+                .filter(address -> !address.isLoopbackAddress())
+                .map(RouterPath::ip)
+                .sorted()
+                .toList();
+        // With a /32 or /128 address, as from DHCPv6, only the routing table shows what is on the link.
+        boolean onLink = addresses.stream().anyMatch(address -> contains(address, ip(router)))
+                || new ProcReader(ProcReader.PROC)
+                        .routes()
+                        .interfacesOnLinkWith(ip(router))
+                        .contains(link.getName());
+        return Optional.of(new LocalEndpoint(ip(source), others, onLink));
+    }
+
+    /** Finds the source address by connecting a datagram socket, which consults the routing table but sends nothing. */
     private static InetAddress source(Peer.Transport transport, InetAddress router, String device) throws IOException {
         try (DatagramChannel probe = DatagramChannel.open(SocketOptions.family(router))) {
             SocketOptions.prepare(probe, router, device);
@@ -56,11 +81,11 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
             }
             probe.connect(new InetSocketAddress(router, transport.port()));
             return ((InetSocketAddress) probe.getLocalAddress()).getAddress();
-        } catch (SocketException | UnsupportedOperationException failed) {
+        } catch (SocketException | UnsupportedOperationException e) {
             throw new IOException(
-                    "this node has no route to " + ip(router) + " (" + failed.getMessage()
+                    "this node has no route to " + ip(router) + " (" + e.getMessage()
                             + "): check peerAddress and the link",
-                    failed);
+                    e);
         }
     }
 
@@ -74,15 +99,15 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
         }
         try {
             probe.bind(new InetSocketAddress(InetAddress.getByAddress(source.toBytes()), 0));
-        } catch (SocketException absent) {
+        } catch (SocketException e) {
             throw new IOException(
                     "sourceAddress " + source
                             + " is not an address of this node: correct it, or select its node with nodeSelectors",
-                    absent);
+                    e);
         }
     }
 
-    private static boolean isIn(InterfaceAddress network, IpAddress router) {
+    private static boolean contains(InterfaceAddress network, IpAddress router) {
         IpAddress own = ip(network.getAddress());
         int length = network.getNetworkPrefixLength();
         return own.family() == router.family() && Cidr.containing(own, length).equals(Cidr.containing(router, length));

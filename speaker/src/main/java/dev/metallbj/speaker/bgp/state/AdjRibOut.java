@@ -18,18 +18,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The routes meant for one peer, and which of them it has yet to hear of (RFC 4271 section 3.2). Messages are made when the connection takes them, so that
- * a slow router gets the newest state and no backlog grows.
+ * Holds the routes for one peer and tracks which of them still have to be sent (RFC 4271 section 3.2). Messages are
+ * encoded only when the connection can take them, so a slow router gets the latest state and no backlog builds up.
  */
 final class AdjRibOut {
     private final Map<IpFamily, Map<Cidr, PathAttributes>> routes = new EnumMap<>(IpFamily.class);
     private final Queue<Message> unsent = new ArrayDeque<>();
-    private final Consumer<String> warnings;
+    private final Consumer<SessionWarning> warnings;
     private Set<Cidr> pending = new HashSet<>();
-    private Optional<Agreement> agreement = Optional.empty();
+    private Optional<NegotiatedParameters> negotiated = Optional.empty();
     private boolean depreferred;
 
-    AdjRibOut(Consumer<String> warnings) {
+    AdjRibOut(Consumer<SessionWarning> warnings) {
         this.warnings = warnings;
     }
 
@@ -37,7 +37,7 @@ final class AdjRibOut {
         Map<Cidr, PathAttributes> ofFamily = routes(prefix.base().family());
         PathAttributes before =
                 attributes.isPresent() ? ofFamily.put(prefix, attributes.get()) : ofFamily.remove(prefix);
-        if (agreement.isPresent() && !Optional.ofNullable(before).equals(attributes)) {
+        if (negotiated.isPresent() && !Optional.ofNullable(before).equals(attributes)) {
             pending.add(prefix);
         }
     }
@@ -55,28 +55,66 @@ final class AdjRibOut {
     }
 
     void refresh(IpFamily family) {
-        if (agreement.isPresent()) {
+        if (negotiated.isPresent()) {
             pending.addAll(routes(family).keySet());
         }
     }
 
-    /** The session is established: everything is sent, and then End-of-RIB. */
-    void begin(Agreement agreed) {
-        agreement = Optional.of(agreed);
+    /** Queues all routes and then End-of-RIB for a newly established session. */
+    void begin(NegotiatedParameters parameters) {
+        negotiated = Optional.of(parameters);
         refreshAll();
-        encode(agreed);
-        agreed.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
+        encode(parameters);
+        parameters.families().forEach(family -> unsent.add(UpdateWriter.endOfRib(family)));
+    }
+
+    /** Sends a family again if its next hop has changed, or withdraws it if no next hop is left. */
+    void changeNextHops(NegotiatedParameters next) {
+        negotiated.ifPresent(before -> {
+            for (IpFamily family : IpFamily.values()) {
+                UpdateWriter oldWriter = before.writers().get(family);
+                UpdateWriter newWriter = next.writers().get(family);
+                if (newWriter != null && !newWriter.equals(oldWriter)) {
+                    refresh(family);
+                } else if (newWriter == null && oldWriter != null) {
+                    // The pending prefixes include withdrawals that have not been sent yet.
+                    refresh(family);
+                    unsent.addAll(oldWriter.withdraw(pending.stream()
+                            .filter(prefix -> prefix.base().family() == family)
+                            .toList()));
+                }
+            }
+            negotiated = Optional.of(next);
+        });
+    }
+
+    /** Returns a warning for each family that has routes which the established session cannot send. */
+    List<SessionWarning> unsentFamilies() {
+        List<SessionWarning> found = new ArrayList<>();
+        for (IpFamily family : IpFamily.values()) {
+            if (negotiated.isPresent()
+                    && !negotiated.get().writers().containsKey(family)
+                    && !routes(family).isEmpty()) {
+                found.add(SessionWarning.degraded(
+                        family + " routes are not sent",
+                        negotiated.get().families().contains(family)
+                                ? "add an " + family
+                                        + " address to the interface that faces the router, for use as the next hop"
+                                : "enable " + family + " unicast for this neighbor on the router"));
+            }
+        }
+        return found;
     }
 
     void end() {
-        agreement = Optional.empty();
+        negotiated = Optional.empty();
         pending = new HashSet<>();
         unsent.clear();
     }
 
     Optional<Message> next() {
         if (unsent.isEmpty() && !pending.isEmpty()) {
-            agreement.ifPresent(this::encode);
+            negotiated.ifPresent(this::encode);
         }
         return Optional.ofNullable(unsent.poll());
     }
@@ -87,7 +125,8 @@ final class AdjRibOut {
 
     int announced() {
         int count = 0;
-        for (IpFamily family : agreement.orElse(Agreement.NONE).writers().keySet()) {
+        for (IpFamily family :
+                negotiated.orElse(NegotiatedParameters.NONE).writers().keySet()) {
             count += routes(family).size();
         }
         return count;
@@ -102,19 +141,11 @@ final class AdjRibOut {
         refresh(IpFamily.IPV6);
     }
 
-    private void encode(Agreement agreed) {
+    private void encode(NegotiatedParameters parameters) {
         for (IpFamily family : IpFamily.values()) {
-            UpdateWriter writer = agreed.writers().get(family);
+            UpdateWriter writer = parameters.writers().get(family);
             if (writer != null) {
                 encode(writer);
-            } else if (!routes(family).isEmpty()) {
-                warnings.accept(family + " routes are not sent: "
-                        + (agreed.families().contains(family)
-                                ? "add an "
-                                        + family
-                                        + " address to the interface that faces the router, for use as the"
-                                        + " next hop"
-                                : "enable " + family + " unicast for this neighbor on the router"));
             }
         }
         pending = new HashSet<>();
@@ -123,25 +154,26 @@ final class AdjRibOut {
     private void encode(UpdateWriter writer) {
         Map<Cidr, PathAttributes> ofFamily = routes(writer.family());
         Map<PathAttributes, List<Cidr>> groups = new HashMap<>();
-        List<Cidr> gone = new ArrayList<>();
+        List<Cidr> withdrawn = new ArrayList<>();
         for (Cidr prefix : pending) {
             PathAttributes attributes = ofFamily.get(prefix);
             if (attributes != null) {
                 groups.computeIfAbsent(attributes, _ -> new ArrayList<>()).add(prefix);
             } else if (prefix.base().family() == writer.family()) {
-                gone.add(prefix);
+                withdrawn.add(prefix);
             }
         }
         groups.forEach((attributes, prefixes) -> {
             PathAttributes sent = depreferred ? attributes.depreferred() : attributes;
             if (!unsent.addAll(writer.announce(prefixes, sent.localPref(), sent.communities()))) {
-                warnings.accept(
+                warnings.accept(SessionWarning.degraded(
                         "routes with " + sent.communities().size()
-                                + " communities are not sent, because they do not fit into a message: remove some from the BGPAdvertisements");
-                gone.addAll(prefixes);
+                                + " communities are not sent, because they do not fit into a message",
+                        "remove some communities from the BGPAdvertisements"));
+                withdrawn.addAll(prefixes);
             }
         });
-        // Last, so that an address is never without a route while its aggregate changes.
-        unsent.addAll(writer.withdraw(gone));
+        // Withdraw last, so that an IP always has a route while its aggregate changes.
+        unsent.addAll(writer.withdraw(withdrawn));
     }
 }

@@ -1,16 +1,16 @@
 package dev.metallbj.speaker.bgp.wire;
 
-/** The router has sent what ends the session. The message says why, for the user. */
+/** Signals a message from the router that ends the session. The exception's message is meant for the user. */
 public final class BadMessageException extends Exception {
-    private final Notification answer;
+    private final Notification notification;
 
-    public BadMessageException(Notification answer, String reason) {
+    public BadMessageException(Notification notification, String reason) {
         super(reason, null, false, false);
-        this.answer = answer;
+        this.notification = notification;
     }
 
-    /** What the router is told. */
-    public Notification answer() {
-        return answer;
+    /** Returns the NOTIFICATION to send to the router. */
+    public Notification notification() {
+        return notification;
     }
 }

@@ -4,21 +4,21 @@ import dev.metallbj.config.IpFamily;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** One message with its header (RFC 4271 section 4.1). Immutable. */
+/** A BGP message including its header (RFC 4271 section 4.1). Immutable. */
 public final class Message {
-    /** Bytes of the longest message, with its header. */
-    public static final int LONGEST = 4096;
+    /** The maximum length of a message in bytes, including the header. */
+    public static final int MAX_LENGTH = 4096;
 
     public static final Message KEEPALIVE = new Message(MessageType.KEEPALIVE, ByteBuffer.allocate(0));
 
-    static final int HEADER = 19;
+    static final int HEADER_LENGTH = 19;
 
     private final MessageType type;
     private final byte[] bytes;
 
     Message(MessageType type, ByteBuffer body) {
         this.type = type;
-        this.bytes = new byte[HEADER + body.remaining()];
+        this.bytes = new byte[HEADER_LENGTH + body.remaining()];
         ByteBuffer.wrap(bytes)
                 .putLong(-1)
                 .putLong(-1)
@@ -31,17 +31,20 @@ public final class Message {
         return type;
     }
 
-    /** All of it, in a buffer of the caller's own. */
+    /** Returns the whole message in a new read-only buffer. */
     public ByteBuffer bytes() {
         return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
     }
 
-    /** The family that a ROUTE-REFRESH asks for; empty for one that we do not know, which is ignored (RFC 2918 section 4). */
+    /**
+     * Returns the family that a ROUTE-REFRESH requests, or empty for an unknown family, which is ignored (RFC 2918
+     * section 4).
+     */
     public Optional<IpFamily> refreshedFamily() {
-        return Unicast.family(body().getInt());
+        return UnicastFamilies.family(body().getInt());
     }
 
     ByteBuffer body() {
-        return bytes().position(HEADER);
+        return bytes().position(HEADER_LENGTH);
     }
 }

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.bgp.wire;
 import java.util.List;
 import java.util.Optional;
 
-/** The types of messages, in the order of their codes (RFC 4271 section 4.1, RFC 2918 section 3). */
+/** The message types, in the order of their codes (RFC 4271 section 4.1, RFC 2918 section 3). */
 public enum MessageType {
     OPEN(1, 29),
     UPDATE(2, 23),
@@ -14,11 +14,11 @@ public enum MessageType {
     private static final List<MessageType> ALL = List.of(values());
 
     final int code;
-    private final int shortest;
+    private final int minLength;
 
-    MessageType(int code, int shortest) {
+    MessageType(int code, int minLength) {
         this.code = code;
-        this.shortest = shortest;
+        this.minLength = minLength;
     }
 
     static Optional<MessageType> of(int code) {
@@ -26,6 +26,6 @@ public enum MessageType {
     }
 
     boolean allows(int length) {
-        return this == KEEPALIVE ? length == shortest : length >= shortest;
+        return this == KEEPALIVE ? length == minLength : length >= minLength;
     }
 }

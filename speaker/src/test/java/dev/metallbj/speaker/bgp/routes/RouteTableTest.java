@@ -39,6 +39,7 @@ class RouteTableTest {
             Optional.empty(),
             false,
             false,
+            false,
             false);
 
     private final BgpConfig config =
@@ -52,7 +53,7 @@ class RouteTableTest {
     }
 
     @Test
-    void anAggregateGoesWithItsLastService() {
+    void anAggregateIsWithdrawnWithItsLastService() {
         table.put("two", decide(POOLS, "192.0.2.2"));
         table.put("one", new RouteDecision.Withhold("serviceDeleted"));
         assertEquals(Set.of("router"), byPeer().keySet());
@@ -61,14 +62,29 @@ class RouteTableTest {
     }
 
     @Test
-    void inAClashTheHigherPreferenceWinsAndCommunitiesAreUnited() {
+    void anAggregateHasTheLowestPreferenceOnlyWhileAllOfItsServicesAreDraining() {
+        table.put(
+                "two",
+                new RouteDecision.Announce(
+                        "pool",
+                        List.of(IpAddress.parse("192.0.2.2")),
+                        config.advertisements(),
+                        List.of("router"),
+                        true));
+        assertEquals(200, requireNonNull(byPeer().get("router")).localPref());
+        table.put("one", new RouteDecision.Withhold("serviceDeleted"));
+        assertEquals(0, requireNonNull(byPeer().get("router")).localPref());
+    }
+
+    @Test
+    void inAConflictTheHigherPreferenceWinsAndCommunitiesAreMerged() {
         assertEquals(
                 Map.of(
                         "router",
                         new PathAttributes(
                                 200, List.of(CommunityValue.standard(1, 50), CommunityValue.standard(1, 200)))),
                 byPeer());
-        assertEquals(Set.of("high", "low"), table.clashing(table.get("one").orElseThrow()));
+        assertEquals(Set.of("high", "low"), table.conflicting(table.get("one").orElseThrow()));
     }
 
     @Test
@@ -78,13 +94,13 @@ class RouteTableTest {
     }
 
     @Test
-    void theLocalDelayBeginsAnewWhenTheEndpointWentMeanwhile() {
+    void theLocalDelayRestartsIfTheEndpointDisappears() {
         LocalDelay delay = new LocalDelay(Duration.ofNanos(10));
-        assertTrue(delay.holdsBack("one", true, 0));
-        assertFalse(delay.holdsBack("one", false, 5));
-        assertTrue(delay.holdsBack("one", true, 12));
-        assertFalse(delay.holdsBack("one", true, 22));
-        assertFalse(new LocalDelay(Duration.ZERO).holdsBack("one", true, 0));
+        assertTrue(delay.shouldDelay("one", true, 0));
+        assertFalse(delay.shouldDelay("one", false, 5));
+        assertTrue(delay.shouldDelay("one", true, 12));
+        assertFalse(delay.shouldDelay("one", true, 22));
+        assertFalse(new LocalDelay(Duration.ZERO).shouldDelay("one", true, 0));
     }
 
     private Map<String, PathAttributes> byPeer() {
