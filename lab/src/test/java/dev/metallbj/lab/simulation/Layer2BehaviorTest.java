@@ -79,6 +79,18 @@ class Layer2BehaviorTest {
     }
 
     @Test
+    void aDeadUplinkIsFoundWithinThreeSecondsAmongManyNodes() {
+        Layout layout = new Layout(24, 24, 0, List.of(IpFamily.IPV4), Set.of(Layout.Option.TWO_NETWORKS), 0, 0);
+        Outcome outcome = History.run(SEED, layout, Limits.THREE_SECONDS, history -> {
+            for (int node = 1; node <= 3; node++) {
+                history.begin(FaultKind.DEAD_PORT, node);
+                history.runSeconds(4);
+            }
+        });
+        assertTrue(outcome.violation().isEmpty(), outcome::toString);
+    }
+
+    @Test
     void idleSpeakersWithManyIpsSendFewFrames() {
         run(family -> new Layout(5, 100, 0, List.of(family), Set.of(), 0, 0), history -> {
             // The clients confirm their entries 35 s after the Services were created.
