@@ -11,9 +11,9 @@ import dev.metallbj.controller.pool.OldConfigMap;
 import dev.metallbj.controller.report.PoolReports;
 import dev.metallbj.controller.rival.OtherControllers;
 import dev.metallbj.controller.secret.MemberlistSecret;
-import dev.metallbj.controller.service.NodeAddresses;
-import dev.metallbj.controller.service.ReconcilerThread;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.controller.status.ProblemMetrics;
 import dev.metallbj.controller.status.collect.ControllerCaches;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
@@ -295,7 +295,7 @@ public final class Controller implements AutoCloseable {
             webhooksOnly.get().start(cachesRead::holds);
             return;
         }
-        speakers.start(rights, reconciler::speakerSays);
+        speakers.start(rights, reconciler::speakerChanged);
         Health.Loop loop = health.loop("reconciler");
         HeapAfterBurst heap = new HeapAfterBurst();
         thread.every(HEARTBEAT, () -> {

@@ -7,7 +7,27 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.RepeatedRequests;
+import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
+import dev.metallbj.controller.service.plan.Plan;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.plan.Waiting;
+import dev.metallbj.controller.service.plan.WaitingServices;
+import dev.metallbj.controller.service.report.AssignmentReporter;
+import dev.metallbj.controller.service.report.PoolChoiceLog;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.state.HomePlan;
+import dev.metallbj.controller.service.state.HomePlanner;
+import dev.metallbj.controller.service.state.StoredStatePlanner;
+import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.service.watch.LatestServiceCache;
+import dev.metallbj.controller.service.write.ConditionRefreshQueue;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWriteQueue;
+import dev.metallbj.controller.service.write.StatusWriter;
+import dev.metallbj.controller.service.write.WriteConflictDetector;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,32 +44,31 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 /**
- * Decides about Services in one term of leadership, and has the decisions carried out. Owner of the term's allocator; all methods are called on the
- * reconciler's thread.
+ * Reconciles Services during one leadership term, and owns that term's allocator. All methods are called on the
+ * reconciler thread.
  *
- * <p>Nothing is decided before the first configuration: then every status is taken into account first, and only then are addresses given out. So a
- * restart costs no Service its address.
+ * <p>Nothing is decided before the first configuration. The loop then reads every status before it assigns any IP, so
+ * no Service loses its IP in a restart.
  */
-final class AssignmentLoop implements StatusWrites.Owner {
+final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     private final Allocator allocator;
     private final ServicePlanner planner;
     private final WaitingServices waiting = new WaitingServices();
-    private final KnownServices services;
+    private final LatestServiceCache services;
     private final ReconcilerThread thread;
-    private final StatusWrites writes;
-    private final PlannedWrites planned;
-    private final ServiceHomes homes;
+    private final StatusWriteQueue writes;
+    private final PlanSubmitter planned;
+    private final HomePlanner homes;
     private final StoredStatePlanner states;
     private final Set<ServiceKey> annotationRetries = new HashSet<>();
-    private final StaleConditions stale = new StaleConditions();
-    private final Contests contests = new Contests();
-    private final AssignmentReport report;
+    private final ConditionRefreshQueue stale = new ConditionRefreshQueue();
+    private final WriteConflictDetector contests = new WriteConflictDetector();
+    private final AssignmentReporter report;
     private final Runnable afterwards;
-    // Services to look at, in this order. Filled while one is planned, so that a chain of consequences needs no
-    // recursion.
+    // The Services to reconcile, in order. Planning a Service can add more, which avoids recursion.
     private final SequencedSet<ServiceKey> agenda = new LinkedHashSet<>();
-    // When Services are looked at again that keep for a while what they could not be given now.
+    // The times at which grace periods end.
     private final Set<Long> alarms = new HashSet<>();
     private boolean counting;
     private boolean held;
@@ -67,43 +86,43 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     /**
-     * Without a configuration yet.
+     * Creates a loop without a configuration.
      *
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param annotationCopies whether to copy the home node and the address history into annotations
-     * @param surroundings what homes are chosen by
-     * @param requests runs what blocks
-     * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
-     * @param afterwards is called when allocator or waiting Services may have changed
+     * @param inputs the inputs for choosing home nodes
+     * @param requests runs the blocking API requests
+     * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
+     * @param afterwards called when the allocator or the pending Services may have changed
      */
     AssignmentLoop(
             String lbClass,
             Duration gracePeriod,
             boolean annotationCopies,
-            KnownServices.Cache cache,
-            ServiceHomes.Surroundings surroundings,
+            LatestServiceCache.Cache cache,
+            HomePlanner.ClusterInputs inputs,
             ReconcilerThread thread,
             Executor requests,
             StatusWriter writer,
-            AssignmentReport report,
+            AssignmentReporter report,
             DoubleSupplier random,
             Runnable afterwards) {
         this.allocator = new Allocator();
         this.planner = new ServicePlanner(allocator, lbClass, gracePeriod);
-        this.homes = new ServiceHomes(allocator, surroundings);
+        this.homes = new HomePlanner(allocator, inputs);
         this.states = new StoredStatePlanner(allocator, annotationCopies);
-        this.services = new KnownServices(cache);
+        this.services = new LatestServiceCache(cache);
         this.thread = thread;
-        this.writes = new StatusWrites(thread, requests, writer, this, random);
-        this.planned = new PlannedWrites(writes, report);
+        this.writes = new StatusWriteQueue(thread, requests, writer, this, random);
+        this.planned = new PlanSubmitter(writes, report);
         this.report = report;
         this.afterwards = afterwards;
     }
 
     /**
-     * Puts other pools in force, and looks at every Service: first those that have an address in their status, so that nobody takes it from them,
-     * then the others in the order in which they were created. What changes nothing for any Service, such as a label of a namespace that no pool
-     * asks for, is over at once.
+     * Applies new pools and reconciles every Service. Those with an IP come first, so that they keep it, and the others
+     * follow in creation order. Returns at once if the change affects no pool, such as a namespace label that no pool
+     * selects.
      *
      * @param namespaces every namespace with its labels
      */
@@ -124,10 +143,10 @@ final class AssignmentLoop implements StatusWrites.Owner {
         }
         ours.sort(ServicePlanner.ASSIGNED_FIRST);
         ours.forEach(service -> agenda.add(service.key()));
-        lookAtAll();
+        reconcileAll();
     }
 
-    /** Says which addresses nodes have, each with the name of one; nobody loses any by that. */
+    /** Sets the node name for each node IP. No Service loses an IP as a result. */
     void setNodes(Map<IpAddress, String> nodes) {
         allocator.setNodes(nodes);
     }
@@ -138,7 +157,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
             ours().stream()
                     .filter(service -> service.state().home().isPresent())
                     .forEach(service -> agenda.add(service.key()));
-            workOff();
+            drainAgenda();
         }
     }
 
@@ -148,21 +167,21 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     /**
-     * What those are told who wait without any pool.
+     * Updates the message for Services that are pending because there is no pool.
      *
-     * @param oldConfigMap a configuration that is not read any more, if there is one
+     * @param oldConfigMap the legacy ConfigMap, if there is one
      */
     void explainMissingPools(Optional<String> oldConfigMap) {
         boolean news = planner.explainMissingPools(oldConfigMap);
         if (news && lacksPools()) {
             agenda.addAll(waiting.all());
-            workOff();
+            drainAgenda();
         }
     }
 
-    private void lookAtAll() {
+    private void reconcileAll() {
         if (!held) {
-            workOff();
+            drainAgenda();
             phase = Phase.RUNNING;
         }
     }
@@ -172,15 +191,15 @@ final class AssignmentLoop implements StatusWrites.Owner {
         if (held && phase != Phase.WITHOUT_CONFIGURATION) {
             agenda.add(service);
         } else if (phase == Phase.RUNNING) {
-            decide(service, true);
-            workOff();
+            process(service, true);
+            drainAgenda();
         }
     }
 
     /**
-     * Chooses the home of this Service anew.
+     * Chooses the home node of this Service again.
      *
-     * @param announcer the node that has announced it for some time; empty = not known
+     * @param announcer the confirmed announcing node; empty if unknown
      */
     void correctHome(ServiceKey service, Optional<String> announcer) {
         if (services.latest(service).isPresent()) {
@@ -194,22 +213,25 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return services.latest(service).flatMap(Service::home).map(HomeNode::name);
     }
 
-    /** Services whose users want another home: from now on they are given one, because speakers have had the time to say where each is now. */
-    List<ServiceKey> askedForAnotherHome() {
-        return homes.askedForAnother(ours());
+    /**
+     * Returns the Services whose users asked for rebalancing. Call this once the speakers have had time to report;
+     * later requests are handled at once.
+     */
+    List<ServiceKey> rebalanceRequests() {
+        return homes.rebalanceRequests(ours());
     }
 
-    /** What is known is incomplete: changes are taken in, and decided on only when {@link #goOn} says that nothing is missing. */
+    /** Suspends decisions while the cache is incomplete. Changes are queued until {@link #resume}. */
     void hold() {
         held = true;
         services.forgetAnswers();
     }
 
     /** Decides on all that has come since {@link #hold}. */
-    void goOn() {
+    void resume() {
         held = false;
         if (phase != Phase.WITHOUT_CONFIGURATION) {
-            lookAtAll();
+            reconcileAll();
         }
     }
 
@@ -218,11 +240,11 @@ final class AssignmentLoop implements StatusWrites.Owner {
         services.forget(service);
         if (phase != Phase.WITHOUT_CONFIGURATION) {
             release(service);
-            workOff();
+            drainAgenda();
         }
     }
 
-    /** For good: nothing is decided or sent any more. A write that is under way is still told of when it turns out to be done. */
+    /** Ends the loop permanently. A write that is in flight is still reported if it succeeds. */
     void end() {
         phase = Phase.ENDED;
         agenda.clear();
@@ -250,7 +272,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     @Override
-    public void decideAgain(ServiceKey service) {
+    public void reconcileAgain(ServiceKey service) {
         changed(service);
     }
 
@@ -259,7 +281,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return allocator.counters();
     }
 
-    /** What the condition of a Service says, in words; empty if it says nothing. */
+    /** Returns the message of the Service's Assigned condition; empty if there is none. */
     String words(ServiceKey service) {
         return services.latest(service)
                 .flatMap(ServiceViews::condition)
@@ -271,7 +293,7 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return waiting;
     }
 
-    StatusWrites writes() {
+    StatusWriteQueue writes() {
         return writes;
     }
 
@@ -286,69 +308,86 @@ final class AssignmentLoop implements StatusWrites.Owner {
         return ours;
     }
 
-    private void workOff() {
+    private void drainAgenda() {
         if (held) {
             return;
         }
         do {
             while (!agenda.isEmpty()) {
-                decide(agenda.removeFirst(), false);
+                process(agenda.removeFirst(), false);
             }
-            stale.take().forEach(service -> decide(service, true));
+            stale.take().forEach(service -> process(service, true));
         } while (!agenda.isEmpty());
-        countTime();
+        scheduleRefill();
         afterwards.run();
     }
 
-    private void countTime() {
+    private void scheduleRefill() {
         if (!counting && !stale.isIdle()) {
             counting = true;
-            thread.after(StaleConditions.REFILL, () -> {
+            thread.after(ConditionRefreshQueue.REFILL, () -> {
                 counting = false;
                 if (!writes.isClosed()) {
                     stale.refill();
-                    workOff();
+                    drainAgenda();
                 }
             });
         }
     }
 
-    /** @param now whether to write even what could wait */
-    private void decide(ServiceKey key, boolean now) {
+    /** Reconciles a Service, unless it is not ours or must wait for a write or a conflict to end. */
+    private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
         if (latest.isEmpty()) {
-            return; // A deletion is a change of its own.
+            return; // The deletion arrives as an event of its own.
         }
-        ServiceView view = ServiceViews.of(latest.get());
+        ServiceView request = ServiceViews.of(latest.get());
         if (writes.postponed(key)) {
-            reserve(latest.get(), view);
-        } else if (!planner.isOurs(view)) {
+            reserve(latest.get(), request);
+        } else if (!planner.isOurs(request)) {
             release(key);
-        } else if (!leftAlone(key)) {
-            Plan plan = plan(view);
-            HomePlan home = homes.plan(view, plan, System.nanoTime());
-            StoredStatePlanner.Decision stored = states.plan(view, plan, home, System.nanoTime());
-            if (stored.retry()) {
-                retryAnnotations(key);
-            }
-            agenda.addAll(home.followers());
-            stale.remove(key);
-            report.annotations(
-                    latest.get(),
-                    view,
-                    Stream.concat(home.input().warning().stream(), stored.notice().stream())
-                            .toList(),
-                    phase == Phase.FIRST_PASS);
-            if (!planned.carryOut(latest.get(), view, plan, stored.state(), now, phase == Phase.FIRST_PASS)) {
-                stale.add(view);
-            }
+        } else if (!isPausedByConflict(key)) {
+            reconcile(latest.get(), request, urgent);
+        }
+    }
+
+    /**
+     * Runs the whole flow for one Service. The write is asynchronous, and {@link #written} reports its result.
+     *
+     * @param urgent whether to write at once even if only the wording of the condition changes
+     */
+    private void reconcile(Service service, ServiceView request, boolean urgent) {
+        long now = System.nanoTime();
+        boolean firstPass = phase == Phase.FIRST_PASS;
+
+        // 1. Allocate the IPs.
+        Plan plan = plan(request);
+        PoolChoiceLog.log(request, plan, allocator);
+
+        // 2. Choose the home node, and decide what to store on the Service.
+        HomePlan home = homes.plan(request, plan, now);
+        agenda.addAll(home.followers());
+        StoredStatePlanner.Decision stored = states.plan(request, plan, home, now);
+        if (stored.retry()) {
+            retryAnnotations(request.key());
+        }
+
+        // 3. Report annotations that have no effect.
+        List<ServiceEvent> notices = Stream.concat(home.input().warning().stream(), stored.notice().stream())
+                .toList();
+        report.annotations(service, request, notices, firstPass);
+
+        // 4. Write the status, or queue a rewording for later.
+        stale.remove(request.key());
+        if (!planned.carryOut(service, request, plan, stored.state(), urgent, firstPass)) {
+            stale.add(request);
         }
     }
 
     /** Older speakers forget a home node two minutes after its annotation is removed, so it must be written again. */
     private void retryAnnotations(ServiceKey key) {
         if (annotationRetries.add(key)) {
-            thread.after(RepeatedRequests.WINDOW, () -> {
+            thread.after(CorrectionRateLimiter.WINDOW, () -> {
                 annotationRetries.remove(key);
                 changed(key);
             });
@@ -360,26 +399,26 @@ final class AssignmentLoop implements StatusWrites.Owner {
         homes.follow(plan);
         agenda.addAll(waiting.after(view, plan));
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForReturn place) {
-            lookAgainAt(place.until());
+            reconcileAgainAt(place.until());
         }
         return plan;
     }
 
-    /** The Services of one pool have one time in common. */
-    private void lookAgainAt(long time) {
+    /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
+    private void reconcileAgainAt(long time) {
         if (alarms.add(time)) {
             thread.after(Duration.ofNanos(time - System.nanoTime()), () -> {
                 alarms.remove(time);
                 if (phase != Phase.ENDED) {
                     agenda.addAll(waiting.overdue(System.nanoTime()));
-                    workOff();
+                    drainAgenda();
                 }
             });
         }
     }
 
-    /** While another controller undoes what is written, deciding at once would only make it write again. */
-    private boolean leftAlone(ServiceKey key) {
+    /** While another controller reverts our writes, an immediate write would only trigger the next revert. */
+    private boolean isPausedByConflict(ServiceKey key) {
         long now = System.nanoTime();
         if (!contests.isPaused(key, now)) {
             return false;
@@ -393,8 +432,8 @@ final class AssignmentLoop implements StatusWrites.Owner {
     }
 
     /**
-     * While a write is under way nothing else is written, and the Service is decided on again afterwards. One that waits gets its address all the
-     * same, or a younger one would take it meanwhile.
+     * Reserves an IP for a pending Service whose write is in flight, because a younger Service could otherwise take it.
+     * Nothing is written until the Service is reconciled again.
      */
     private void reserve(Service service, ServiceView view) {
         if (waiting.waiting(view.key()).isEmpty() || !planner.isOurs(view)) {

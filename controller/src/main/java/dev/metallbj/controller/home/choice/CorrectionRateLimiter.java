@@ -1,0 +1,50 @@
+package dev.metallbj.controller.home.choice;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Limits how often the controller corrects the same annotation value. A GitOps tool that restores its own value would
+ * otherwise cause endless writes, and that value also works uncorrected.
+ *
+ * <p>Times are monotonic nanoseconds.
+ */
+public final class CorrectionRateLimiter {
+    /** The number of corrections of one value on one Service within {@link #WINDOW}. */
+    static final int ANSWERS = 3;
+
+    /** The period in which corrections are counted. */
+    public static final Duration WINDOW = Duration.ofSeconds(60);
+
+    /** An entry takes about 100 bytes. One command can edit all Services, and only the latest are remembered then. */
+    static final int REMEMBERED = 1_000;
+
+    private record Answered(String text, long since, int times) {}
+
+    private final LinkedHashMap<ServiceKey, Answered> answered = new LinkedHashMap<>();
+
+    /** Returns whether one more correction is allowed, and counts it if so. */
+    public boolean tryAcquire(ServiceKey service, String text, long now) {
+        Answered before = answered.get(service);
+        if (before == null || !before.text.equals(text) || now - before.since > WINDOW.toNanos()) {
+            answered.remove(service);
+            answered.put(service, new Answered(text, now, 1));
+            forgetEldest();
+            return true;
+        }
+        if (before.times >= ANSWERS) {
+            return false;
+        }
+        answered.put(service, new Answered(text, before.since, before.times + 1));
+        return true;
+    }
+
+    private void forgetEldest() {
+        if (answered.size() > REMEMBERED) {
+            Map.Entry<ServiceKey, Answered> eldest = answered.firstEntry();
+            answered.remove(eldest.getKey());
+        }
+    }
+}

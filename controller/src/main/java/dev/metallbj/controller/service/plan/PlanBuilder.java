@@ -1,0 +1,157 @@
+package dev.metallbj.controller.service.plan;
+
+import static dev.metallbj.controller.service.request.ServiceEvent.warning;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.PendingReason;
+import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Builds the result of one {@link PlanningPass}: the status to write, if it differs from the current one, and the
+ * Events.
+ */
+final class PlanBuilder {
+    private final Allocator allocator;
+    private final ServiceView service;
+    private final ServiceKey key;
+    private final Optional<Assignment> before;
+    private final List<ServiceEvent> events = new ArrayList<>();
+
+    /** @param allocator as it is before the pass */
+    PlanBuilder(Allocator allocator, ServiceView service) {
+        this.allocator = allocator;
+        this.service = service;
+        this.key = service.key();
+        this.before = allocator.assignment(key);
+    }
+
+    void addEvent(ServiceEvent event) {
+        events.add(event);
+    }
+
+    Plan refused(String problem) {
+        return refused(new Waiting.ForCorrection(), problem);
+    }
+
+    Plan refused(Waiting waiting, String problem) {
+        String told = told(problem);
+        events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + told));
+        return pending(waiting, told);
+    }
+
+    String told(String text) {
+        return PlanMessages.withOverruled(text, service.annotations());
+    }
+
+    /** Leaves addresses and annotation as they are, whatever they are. */
+    Plan untouched(ServiceEvent event) {
+        events.add(event);
+        Waiting waiting = new Waiting.ForCorrection();
+        AssignedCondition condition = new AssignedCondition(
+                !service.ingress().isEmpty(), waiting.reason().condition(), event.message());
+        return plan(
+                condition.isSaidIn(service)
+                        ? Optional.empty()
+                        : Optional.of(new DesiredStatus(
+                                service.ingress(), service.annotations().allocatedFrom(), Optional.of(condition))),
+                Optional.of(waiting));
+    }
+
+    Plan pending(Waiting waiting, String problem) {
+        allocator.unassign(key);
+        AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
+        boolean said = hasNoAddress() && condition.isSaidIn(service);
+        return plan(
+                said
+                        ? Optional.empty()
+                        : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.of(condition))),
+                Optional.of(waiting));
+    }
+
+    /** It is no load balancer any more. */
+    Plan cleaned() {
+        allocator.unassign(key);
+        boolean clean = hasNoAddress() && service.condition().isEmpty();
+        return plan(
+                clean
+                        ? Optional.empty()
+                        : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.empty())),
+                Optional.empty());
+    }
+
+    private boolean hasNoAddress() {
+        return service.ingress().isEmpty()
+                && !service.foreignIngress()
+                && service.annotations().allocatedFrom().isEmpty();
+    }
+
+    Plan settled(Assignment assignment) {
+        return settled(
+                assignment, Optional.empty(), AssignedCondition.complete(told(PlanMessages.assigned(assignment))));
+    }
+
+    Plan settled(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
+        Optional<String> pool = Optional.of(assignment.pool());
+        boolean written = statusLists(assignment.addresses());
+        if (written && service.annotations().allocatedFrom().equals(pool) && suffices(condition)) {
+            return plan(Optional.empty(), waiting);
+        }
+        List<String> ingress = new ArrayList<>();
+        for (IpAddress address : assignment.addresses()) {
+            ingress.add(address.toString());
+        }
+        return plan(
+                Optional.of(new DesiredStatus(
+                        written ? service.ingress() : List.copyOf(ingress), pool, Optional.of(condition))),
+                waiting);
+    }
+
+    // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.
+    private boolean suffices(AssignedCondition condition) {
+        return condition.isSaidIn(service)
+                || service.condition().isEmpty() && !condition.reason().equals(PendingReason.INVALID.condition());
+    }
+
+    // By meaning: another spelling of the same IPv6 address is no reason to write.
+    private boolean statusLists(List<IpAddress> addresses) {
+        List<String> ingress = service.ingress();
+        if (ingress.size() != addresses.size() || service.foreignIngress()) {
+            return false;
+        }
+        for (int i = 0; i < addresses.size(); i++) {
+            if (!IpAddress.tryParse(ingress.get(i)).equals(Optional.of(addresses.get(i)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Warns about a node IP, which is assigned only on request or as a last resort. */
+    private void warnOfNodes(Assignment given) {
+        for (IpAddress address : given.addresses()) {
+            if (!service.ingress().contains(address.toString())) {
+                allocator
+                        .nodeOf(address)
+                        .ifPresent(node -> events.add(warning("NodeAddress", PlanMessages.nodeAddress(address, node))));
+            }
+        }
+    }
+
+    Plan plan(Optional<DesiredStatus> write, Optional<Waiting> waiting) {
+        if (write.isPresent() && !write.get().leavesAddresses(service)) {
+            for (String annotation : service.annotations().deprecated()) {
+                events.add(warning("deprecatedAnnotation", PlanMessages.deprecated(annotation, service.annotations())));
+            }
+            allocator.assignment(key).ifPresent(this::warnOfNodes);
+        }
+        return new Plan(key, write, List.copyOf(events), waiting, before, allocator.assignment(key));
+    }
+}

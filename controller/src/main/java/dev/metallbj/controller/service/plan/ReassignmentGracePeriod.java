@@ -1,0 +1,53 @@
+package dev.metallbj.controller.service.plan;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Tracks how long Services keep IPs that they could not be assigned now. Replacing a pool, or editing Services that
+ * share an IP one after another, is invalid only briefly, but an IP change would be permanent.
+ *
+ * <p>Pure; used on the reconciler thread. Times are monotonic nanoseconds.
+ */
+final class ReassignmentGracePeriod {
+    /** Longer than an installation takes to put its pools back, and short enough to be waited for. */
+    static final Duration LIMIT = Duration.ofSeconds(30);
+
+    // The start times. An expired entry stays, because a failed write would otherwise restart the period.
+    private final Map<String, Long> missingPools = new HashMap<>();
+    private final Map<ServiceKey, Long> apart = new HashMap<>();
+    private final Duration limit;
+
+    ReassignmentGracePeriod(Duration limit) {
+        this.limit = limit;
+    }
+
+    /** Returns until when the Services of a missing pool keep their IPs; empty if the period is over. */
+    OptionalLong untilPoolIsBack(String pool, long now) {
+        return until(missingPools.computeIfAbsent(pool, _ -> now), now);
+    }
+
+    /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
+    OptionalLong untilOthersFollow(ServiceKey service, long now) {
+        return until(apart.computeIfAbsent(service, _ -> now), now);
+    }
+
+    /** Pools may have come back: their next absence is another one. */
+    void poolsChanged(Predicate<String> exists) {
+        missingPools.keySet().removeIf(exists);
+    }
+
+    /** The Service has an address in order, or is gone. */
+    void settled(ServiceKey service) {
+        apart.remove(service);
+    }
+
+    private OptionalLong until(long since, long now) {
+        long end = since + limit.toNanos();
+        return end - now > 0 ? OptionalLong.of(end) : OptionalLong.empty();
+    }
+}

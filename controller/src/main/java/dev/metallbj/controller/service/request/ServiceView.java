@@ -1,0 +1,82 @@
+package dev.metallbj.controller.service.request;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.controller.allocator.Applicant;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.allocator.ServicePort;
+import dev.metallbj.controller.allocator.SharingKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The fields of a Service that planning depends on. Strings are as the API server stores them, and empty if unset.
+ *
+ * @param key the namespace and name
+ * @param uid {@code metadata.uid}
+ * @param revision {@code metadata.resourceVersion}; 0 if that is not a number
+ * @param created {@code metadata.creationTimestamp}; older Services are served first
+ * @param labels the Service's labels
+ * @param annotations the MetalLB annotations
+ * @param type {@code spec.type}; empty means ClusterIP
+ * @param loadBalancerClass {@code spec.loadBalancerClass}
+ * @param loadBalancerIp {@code spec.loadBalancerIP}
+ * @param clusterIps {@code spec.clusterIPs}, or else {@code spec.clusterIP}; may contain {@code None}
+ * @param ipFamilies {@code spec.ipFamilies}
+ * @param ipFamilyPolicy {@code SingleStack}, {@code PreferDualStack} or {@code RequireDualStack}
+ * @param externalTrafficPolicy {@code Cluster} or {@code Local}; empty means {@code Cluster}
+ * @param selector {@code spec.selector} as {@code a=b,c=d}, sorted by key
+ * @param ports {@code spec.ports}
+ * @param ingress {@code status.loadBalancer.ingress[].ip}, without entries that have only a hostname
+ * @param foreignIngress whether the ingress has something that this controller does not write: a hostname or another
+ *     {@code ipMode}
+ * @param condition the Assigned condition, if present
+ * @param state the stored home node and address history
+ */
+public record ServiceView(
+        ServiceKey key,
+        String uid,
+        long revision,
+        Instant created,
+        Map<String, String> labels,
+        ServiceAnnotations annotations,
+        String type,
+        String loadBalancerClass,
+        String loadBalancerIp,
+        List<String> clusterIps,
+        List<IpFamily> ipFamilies,
+        String ipFamilyPolicy,
+        String externalTrafficPolicy,
+        String selector,
+        List<ServicePort> ports,
+        List<String> ingress,
+        boolean foreignIngress,
+        Optional<AssignedCondition> condition,
+        StoredState state) {
+    public ServiceView {
+        labels = Map.copyOf(labels);
+        clusterIps = List.copyOf(clusterIps);
+        ipFamilies = List.copyOf(ipFamilies);
+        ports = List.copyOf(ports);
+        ingress = List.copyOf(ingress);
+    }
+
+    public boolean isLoadBalancer() {
+        return type.equals("LoadBalancer");
+    }
+
+    /** Returns the properties that the allocator needs. */
+    public Applicant applicant() {
+        return new Applicant(key, labels, ports, sharing());
+    }
+
+    // Local with an empty selector counts as Cluster: nothing ties the address to a node (behaviour 3.3).
+    private SharingKey sharing() {
+        String sharingKey = annotations.allowSharedIp();
+        if (sharingKey.isEmpty()) {
+            return SharingKey.NONE;
+        }
+        return new SharingKey(sharingKey, externalTrafficPolicy.equals("Local") ? selector : "");
+    }
+}

@@ -1,0 +1,250 @@
+package dev.metallbj.controller.service.state;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.Assignment;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.home.choice.Announcers;
+import dev.metallbj.controller.home.choice.Candidates;
+import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
+import dev.metallbj.controller.home.choice.HomeRule;
+import dev.metallbj.controller.home.choice.HomeRule.Facts;
+import dev.metallbj.controller.home.choice.HomeRule.Request;
+import dev.metallbj.controller.home.choice.HomeRule.Verdict;
+import dev.metallbj.controller.home.choice.HomeTable;
+import dev.metallbj.controller.service.plan.Plan;
+import dev.metallbj.controller.service.request.ServiceView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Decides the home node of each Service's IPs (behaviour 3.6), from its stored state, the Services that share an IP,
+ * and the confirmed announcer. One instance per leadership term, used on the reconciler thread.
+ */
+public final class HomePlanner {
+
+    /**
+     * The inputs from the cluster.
+     *
+     * @param announcers the nodes that can announce; empty if unknown
+     * @param revision the highest known resourceVersion
+     */
+    public record ClusterInputs(Supplier<Optional<Announcers>> announcers, LongSupplier revision) {}
+
+    private final Allocator allocator;
+    private final ClusterInputs inputs;
+    private final HomeTable table = new HomeTable();
+    private final CorrectionRateLimiter requests = new CorrectionRateLimiter();
+    private final Map<ServiceKey, String> announcedBy = new HashMap<>();
+    private List<Pool> pools = List.of();
+    private Optional<Announcers> announcers = Optional.empty();
+    private Optional<Candidates> candidates = Optional.empty();
+    private boolean speakerReportsRead;
+
+    /** Without knowing any home. */
+    public HomePlanner(Allocator allocator, ClusterInputs inputs) {
+        this.allocator = allocator;
+        this.inputs = inputs;
+    }
+
+    /** Other pools are in force, and these assignments have ended by that. */
+    public void configure(List<Pool> inForce, Collection<Assignment> lost) {
+        pools = inForce;
+        candidates = Optional.empty();
+        lost.forEach(one -> free(one, List.of()));
+    }
+
+    /**
+     * Reads all stored home nodes before the first choice. If Services share an IP and disagree, the newest revision
+     * wins.
+     */
+    public void adopt(Collection<ServiceView> services) {
+        record Written(HomeNode home, List<IpAddress> addresses) {}
+        List<Written> all = new ArrayList<>();
+        for (ServiceView service : services) {
+            Optional<HomeNode> home = HomeInput.lastWritten(service.state(), service.revision());
+            Optional<Assignment> has = home.flatMap(_ -> allocator.assignment(service.key()));
+            if (has.isPresent() && table.of(has.get().addresses()).isEmpty()) {
+                all.add(new Written(home.get(), has.get().addresses()));
+            }
+        }
+        all.sort(Comparator.comparingLong(one -> one.home().revision()));
+        all.forEach(one -> table.put(one.addresses(), one.home().name()));
+    }
+
+    /**
+     * Call this once the speakers have had time to report. Later requests for rebalancing are handled at once.
+     *
+     * @return the Services with an open request
+     */
+    public List<ServiceKey> rebalanceRequests(Collection<ServiceView> services) {
+        speakerReportsRead = true;
+        return services.stream()
+                .filter(service -> service.state()
+                        .homeAnnotation()
+                        .filter(HomeInput::asksForAnother)
+                        .isPresent())
+                .map(ServiceView::key)
+                .toList();
+    }
+
+    /**
+     * To be taken into account when the Service is planned next.
+     *
+     * @param announcer the node that has announced it for some time; empty = not known
+     */
+    public void correct(ServiceKey service, Optional<String> announcer) {
+        announcer.ifPresent(node -> announcedBy.put(service, node));
+    }
+
+    /** Forgets a Service that was deleted or is no longer managed by this controller. */
+    public void forget(ServiceKey service) {
+        announcedBy.remove(service);
+    }
+
+    /** Must be called for every plan, so that released IPs lose their home node. */
+    public void follow(Plan plan) {
+        plan.before()
+                .ifPresent(before ->
+                        free(before, plan.after().map(Assignment::addresses).orElse(List.of())));
+    }
+
+    /**
+     * Decides the home node for this plan. The decision counts at once, before it is written.
+     *
+     * @param now monotonic nanoseconds
+     */
+    public HomePlan plan(ServiceView service, Plan plan, long now) {
+        Optional<String> announcer = Optional.ofNullable(announcedBy.remove(service.key()));
+        List<IpAddress> addresses = plan.after().map(Assignment::addresses).orElse(List.of());
+        Optional<String> stored = service.state().home();
+        HomeInput input = HomeInput.of(service.key(), service.state(), service.revision(), this::mayExist);
+        if (addresses.isEmpty()) {
+            boolean loses = plan.write()
+                    .filter(write -> !write.leavesAddresses(service))
+                    .isPresent();
+            // An earlier release leaves the condition behind when it removes the IPs.
+            return loses || service.ingress().isEmpty() && stored.isPresent()
+                    ? new HomePlan(Optional.empty(), input, false, List.of())
+                    : new HomePlan(stored, input, true, List.of());
+        }
+        boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
+        Optional<String> written = input.home().map(HomeNode::name);
+        Facts facts =
+                new Facts(!keepsOne(service, addresses), written, input.request(), table.of(addresses), announcer);
+        if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
+            return moveTo(input.home().orElseThrow(), service, addresses, facts, input, false);
+        }
+        Optional<String> node = isToWait(facts)
+                ? Optional.empty()
+                : node(facts, service, plan.after().get());
+        boolean ignoresEdit = isEdited && (node.isEmpty() || isRepeated(service, facts, now));
+        // An edit gets a new revision even if the node stays, because the speakers have counted the edit as one.
+        boolean stays = node.isEmpty()
+                || ignoresEdit && facts.request() != Request.NOTHING
+                || facts.isWritten(node.get()) && (!isEdited || ignoresEdit);
+        if (stays) {
+            written.ifPresent(home -> table.put(addresses, home));
+            boolean migrates = input.annotation() == HomeInput.Annotation.CURRENT
+                    || input.annotation() == HomeInput.Annotation.NEWER;
+            return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, List.of());
+        }
+        long revision = Math.max(service.revision(), inputs.revision().getAsLong());
+        return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input, ignoresEdit);
+    }
+
+    private HomePlan moveTo(
+            HomeNode home,
+            ServiceView service,
+            List<IpAddress> addresses,
+            Facts facts,
+            HomeInput input,
+            boolean leavesAnnotation) {
+        table.put(addresses, home.name());
+        return new HomePlan(
+                Optional.of(home.text()), input, leavesAnnotation, followers(service.key(), addresses, facts, home));
+    }
+
+    private Optional<String> node(Facts facts, ServiceView service, Assignment assignment) {
+        return switch (HomeRule.of(facts)) {
+            case Verdict.AsItIs _ -> Optional.empty();
+            case Verdict.Node(String name) -> Optional.of(name);
+            case Verdict.Fewest(Optional<String> present) ->
+                candidates()
+                        .flatMap(all -> table.fewest(
+                                all.of(assignment.pool(), service.labels()), assignment.addresses(), present));
+        };
+    }
+
+    /**
+     * Returns whether rebalancing must wait because the IP's current node is unknown, which could cause a needless
+     * move.
+     */
+    private boolean isToWait(Facts facts) {
+        return facts.request() == Request.ANY_NODE
+                && !facts.isNew()
+                && !speakerReportsRead
+                && facts.known().isEmpty();
+    }
+
+    private boolean isRepeated(ServiceView service, Facts facts, long now) {
+        return !facts.isNew()
+                && !requests.tryAcquire(
+                        service.key(), service.state().homeAnnotation().orElse(""), now);
+    }
+
+    /** Returns the Services that share an IP and must follow it to the new home node. */
+    private List<ServiceKey> followers(ServiceKey service, List<IpAddress> addresses, Facts facts, HomeNode home) {
+        if (facts.known().isEmpty() || facts.known().get().equals(home.name())) {
+            return List.of();
+        }
+        List<ServiceKey> others = new ArrayList<>();
+        for (IpAddress address : addresses) {
+            others.addAll(allocator.othersWith(address, service));
+        }
+        return others;
+    }
+
+    private void free(Assignment before, List<IpAddress> kept) {
+        for (IpAddress address : before.addresses()) {
+            if (!kept.contains(address)
+                    && allocator.othersWith(address, before.service()).isEmpty()) {
+                table.remove(address);
+            }
+        }
+    }
+
+    private static boolean keepsOne(ServiceView service, List<IpAddress> addresses) {
+        for (String text : service.ingress()) {
+            if (IpAddress.tryParse(text).filter(addresses::contains).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayExist(String node) {
+        return inputs.announcers()
+                .get()
+                .map(known -> known.nodes().containsKey(node))
+                .orElse(true);
+    }
+
+    private Optional<Candidates> candidates() {
+        Optional<Announcers> now = inputs.announcers().get();
+        if (candidates.isEmpty() || !now.equals(announcers)) {
+            announcers = now;
+            candidates = now.map(all -> new Candidates(pools, all));
+        }
+        return candidates;
+    }
+}

@@ -1,0 +1,149 @@
+package dev.metallbj.controller.service.watch;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exposes JOSDK's Service cache and reports deletions. JOSDK reports a deletion only if a finalizer delays it, and an
+ * IP must not delay the deletion of a Service. JOSDK's mode without finalizers can lose a creation that directly
+ * follows a deletion, because 5.2.3 drops the resource's state together with its pending event.
+ */
+public final class ServiceEventSource extends AbstractEventSource<Service, Service>
+        implements ResourceEventAware<Service>, LatestServiceCache.Cache {
+
+    private final Consumer<Service> deleted;
+    private final Consumer<ServiceKey> changed;
+    private final AtomicLong newest = new AtomicLong();
+    private volatile @Nullable IndexerResourceCache<Service> cache;
+    private volatile Consumer<ServiceKey> follower = _ -> {};
+
+    /**
+     * Both are called on the client's thread, before JOSDK queues the same, and must not block.
+     *
+     * @param deleted a Service is gone; its last state
+     * @param changed a Service has changed, and JOSDK keeps that to itself
+     */
+    public ServiceEventSource(Consumer<Service> deleted, Consumer<ServiceKey> changed) {
+        super(Service.class, "deletedServices");
+        this.deleted = deleted;
+        this.changed = changed;
+    }
+
+    /** JOSDK has made its cache. */
+    public void readFrom(IndexerResourceCache<Service> primary) {
+        cache = primary;
+    }
+
+    @Override
+    public Optional<Service> get(ServiceKey key) {
+        return cache().get(new ResourceID(key.name(), key.namespace()));
+    }
+
+    @Override
+    public List<Service> all() {
+        return cache().list(service -> true).toList();
+    }
+
+    /** Whether JOSDK has made its cache. Any thread. */
+    public boolean isRead() {
+        return cache != null;
+    }
+
+    /** All Services as last seen; none before there is a cache. Any thread. */
+    public List<Service> seen() {
+        return isRead() ? all() : List.of();
+    }
+
+    /**
+     * Returns whether the watch has reached this resourceVersion. Any thread.
+     *
+     * @return also true for a version that is not a number and cannot be compared
+     */
+    public boolean hasSeen(String resourceVersion) {
+        return newest.get() >= number(resourceVersion);
+    }
+
+    /** The highest resource version that the watch has seen; 0 where they are no numbers. Any thread. */
+    public long revision() {
+        return newest.get();
+    }
+
+    /** Resets the highest resourceVersion after a relist, because etcd may have been restored to an older state. */
+    public void startAgain() {
+        long highest = 0;
+        for (Service service : all()) {
+            highest = Math.max(highest, number(service.resourceVersion()));
+        }
+        newest.set(highest);
+    }
+
+    /**
+     * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
+     * block.
+     */
+    public void follow(Consumer<ServiceKey> other) {
+        follower = other;
+    }
+
+    private void saw(Service service) {
+        follower.accept(ServiceViews.key(service));
+        newest.accumulateAndGet(number(service.resourceVersion()), Math::max);
+    }
+
+    private static long number(String resourceVersion) {
+        try {
+            return Long.parseLong(resourceVersion);
+        } catch (NumberFormatException opaque) {
+            return 0;
+        }
+    }
+
+    @Override
+    public void onResourceCreated(Service service) {
+        saw(service);
+    }
+
+    @Override
+    public void onResourceDeleted(Service service) {
+        saw(service);
+        deleted.accept(service);
+    }
+
+    /**
+     * Handles two cases that JOSDK does not. After a relist, a recreated Service appears as an update. A Service that a
+     * finalizer keeps from being deleted still needs its status maintained, but JOSDK does not reconcile it.
+     */
+    @Override
+    public void onResourceUpdated(Service after, Service before) {
+        saw(after);
+        if (!after.isSameAs(before)) {
+            deleted.accept(before);
+        }
+        if (after.isMarkedForDeletion()) {
+            changed.accept(ServiceViews.key(after));
+        }
+    }
+
+    /** Returns nothing, because this source reports primary resources. */
+    @Override
+    public Set<Service> getSecondaryResources(Service primary) {
+        return Set.of();
+    }
+
+    private IndexerResourceCache<Service> cache() {
+        return requireNonNull(cache, "the operator makes its event sources first");
+    }
+}
