@@ -3,19 +3,19 @@ package dev.metallbj.config;
 import java.util.Optional;
 
 /**
- * A character that no address and no name in Kubernetes has, though it may look like one that they have: word processors make a dash of a hyphen, and
- * some keyboards write digits of double width. Messages name it, because the text alone shows what seems to be right.
+ * A non-ASCII character, which addresses and Kubernetes names cannot contain. It may resemble a valid one: word
+ * processors replace hyphens with dashes, and some keyboards produce full-width digits. Error messages name the
+ * character, because the text itself appears to be correct.
  *
- * @param codePoint of the character
- * @param before what stands before it
+ * @param before the text that precedes the character
  */
 public record ForeignCharacter(int codePoint, String before) {
     private static final int LAST_ASCII = 0x7f;
 
-    /** Characters of {@code before} that are shown. */
-    private static final int SHOWN = 40;
+    /** The maximum number of characters of {@code before} in a message. */
+    private static final int MAX_CONTEXT_LENGTH = 40;
 
-    /** The first one in a text; white space is not meant. */
+    /** Finds the first non-ASCII character that is not whitespace. */
     public static Optional<ForeignCharacter> in(String text) {
         for (int i = 0; i < text.length(); i++) {
             int c = text.codePointAt(i);
@@ -26,34 +26,37 @@ public record ForeignCharacter(int codePoint, String before) {
         return Optional.empty();
     }
 
-    /** The text with a keyboard's characters in place of those that look like them, and without those that nobody sees. */
+    /** Replaces lookalike characters with their ASCII equivalents, and removes invisible characters. */
     public static String replaceAll(String text) {
         StringBuilder plain = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> plain.append(lookalike(c).orElseGet(() -> Character.toString(c))));
+        text.codePoints().forEach(c -> plain.append(findAsciiEquivalent(c).orElseGet(() -> Character.toString(c))));
         return plain.toString();
     }
 
-    /** For example {@code U+2013 (EN DASH) after "192.0.2.1", where "-" belongs}. */
+    /** Returns a description such as {@code U+2013 (EN DASH) after "192.0.2.1", instead of "-"}. */
     @Override
     public String toString() {
         String name = Character.getName(codePoint);
-        String belongs = lookalike(codePoint)
-                .map(right -> right.isEmpty() ? ", which is invisible" : ", instead of \"" + right + "\"")
+        String replacementHint = findAsciiEquivalent(codePoint)
+                .map(ascii -> ascii.isEmpty() ? ", which is invisible" : ", instead of \"" + ascii + "\"")
                 .orElse("");
-        return String.format("U+%04X", codePoint) + (name == null ? "" : " (" + name + ")") + place() + belongs;
+        return String.format("U+%04X", codePoint)
+                + (name == null ? "" : " (" + name + ")")
+                + describePosition()
+                + replacementHint;
     }
 
-    private String place() {
+    private String describePosition() {
         if (before.isEmpty()) {
             return " at the beginning";
         }
-        int start = Math.max(0, before.length() - SHOWN);
+        int start = Math.max(0, before.length() - MAX_CONTEXT_LENGTH);
         boolean splitsCharacter = Character.isLowSurrogate(before.charAt(start));
         return " after \"" + before.substring(splitsCharacter ? start + 1 : start) + "\"";
     }
 
-    /** What a keyboard has for it; empty text = nothing, as the character is not seen. */
-    private static Optional<String> lookalike(int c) {
+    /** Returns the ASCII equivalent, which is the empty string for an invisible character. */
+    private static Optional<String> findAsciiEquivalent(int c) {
         if (c <= LAST_ASCII) {
             return Optional.empty();
         }
@@ -67,7 +70,7 @@ public record ForeignCharacter(int codePoint, String before) {
             return Optional.of(Integer.toString(Character.digit(c, 10)));
         }
         return switch (c) {
-            case 0x02d7, 0x2043, 0x2212 -> Optional.of("-"); // minus signs and a bullet, which Unicode calls no dashes
+            case 0x02d7, 0x2043, 0x2212 -> Optional.of("-"); // not in Unicode's dash category
             case 0x2044, 0x2215 -> Optional.of("/");
             default -> Character.getType(c) == Character.DASH_PUNCTUATION ? Optional.of("-") : Optional.empty();
         };

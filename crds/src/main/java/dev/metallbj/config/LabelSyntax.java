@@ -2,28 +2,30 @@ package dev.metallbj.config;
 
 import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
 
-/** What Kubernetes accepts as the name and the value of a label. Source: Kubernetes documentation, "Labels and Selectors", syntax. */
+/** Validates label names and values, as "Labels and Selectors" in the Kubernetes documentation specifies. */
 final class LabelSyntax {
-    private static final int NAME_MAX = 63;
-    private static final int PREFIX_MAX = 253;
+    private static final int MAX_NAME_LENGTH = 63;
+    private static final int MAX_PREFIX_LENGTH = 253;
 
     private LabelSyntax() {}
 
-    /** @throws InvalidTextException unless the key is {@code name} or {@code prefix/name}; the prefix is a DNS subdomain */
+    /**
+     * @throws InvalidTextException unless the key is a name with an optional DNS subdomain prefix
+     */
     static void checkKey(String key) throws InvalidTextException {
         int slash = key.indexOf('/');
         if (slash >= 0 && !isSubdomain(key.substring(0, slash))) {
             throw new InvalidTextException(
                     BAD_SELECTOR,
                     "has the label prefix \"" + key.substring(0, slash)
-                            + "\"; it must be a DNS name such as example.com, of at most " + PREFIX_MAX
+                            + "\"; it must be a DNS name such as example.com, of at most " + MAX_PREFIX_LENGTH
                             + " characters");
         }
         String name = key.substring(slash + 1);
         if (name.isEmpty() || !isName(name)) {
             throw new InvalidTextException(
                     BAD_SELECTOR,
-                    "has the label name \"" + name + "\"; it must be 1 to " + NAME_MAX
+                    "has the label name \"" + name + "\"; it must be 1 to " + MAX_NAME_LENGTH
                             + " letters, digits, - _ or . that start and end with a letter or digit");
         }
     }
@@ -33,14 +35,14 @@ final class LabelSyntax {
         if (!value.isEmpty() && !isName(value)) {
             throw new InvalidTextException(
                     BAD_SELECTOR,
-                    "has the label value \"" + value + "\"; it must be at most " + NAME_MAX
+                    "has the label value \"" + value + "\"; it must be at most " + MAX_NAME_LENGTH
                             + " letters, digits, - _ or . that start and end with a letter or digit"
                             + (value.equals("*") ? ". To match any value use the operator Exists" : ""));
         }
     }
 
     private static boolean isName(String text) {
-        if (text.length() > NAME_MAX
+        if (text.length() > MAX_NAME_LENGTH
                 || !isLetterOrDigit(text.charAt(0))
                 || !isLetterOrDigit(text.charAt(text.length() - 1))) {
             return false;
@@ -54,9 +56,12 @@ final class LabelSyntax {
         return true;
     }
 
-    /** Whether it is a name as RFC 1123 has it, such as a node's: parts of lower case letters, digits and inner hyphens, joined by dots. */
+    /**
+     * Returns whether the string is an RFC 1123 subdomain, such as a node name: dot-separated parts of lowercase
+     * letters, digits and inner hyphens.
+     */
     static boolean isSubdomain(String text) {
-        if (text.isEmpty() || text.length() > PREFIX_MAX) {
+        if (text.isEmpty() || text.length() > MAX_PREFIX_LENGTH) {
             return false;
         }
         for (int i = 0; i < text.length(); i++) {

@@ -37,15 +37,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The original's verdict on address entries and configurations ({@code pools.json}), but for what behaviour 12 names.
+ * Compares the parser with MetalLB's results in {@code pools.json}, except for the differences in behaviour 12.
  *
- * <p>Where our counters differ they are not skipped: they must equal a count made here, with big integers, from the original's blocks.
+ * <p>Address counts that differ are not skipped. They must equal a BigInteger count of MetalLB's CIDR blocks.
  */
 class PoolsVectorsTest {
-    private static final String MIXED = "a range from one family to the other is refused";
+    private static final String MIXED = "a range across IP families is rejected";
     private static final String EXACT = "counters are exact, saturating at 2^63-1";
-    private static final String BLANKS = "blanks at the ends of a block do not count";
-    private static final BigInteger MOST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final String BLANKS = "whitespace around a block is ignored";
+    private static final BigInteger MAX_COUNT = BigInteger.valueOf(Long.MAX_VALUE);
     private static final Map<String, Integer> SKIPPED = new TreeMap<>(Map.of(MIXED, 0, EXACT, 0, BLANKS, 0));
 
     @AfterAll
@@ -54,12 +54,12 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void addresses() throws IOException {
+    void parsesAddressEntriesLikeMetalLb() throws IOException {
         int cases = 0;
         for (JsonNode entry : VectorFile.read("pools.json").get("addresses")) {
             String text = entry.get("address").asText();
             Optional<Rule> error = addressRule(entry);
-            if (error.equals(Optional.of(Rule.BAD_CIDR)) && isReadWithoutBlanks(text)) {
+            if (error.equals(Optional.of(Rule.BAD_CIDR)) && isValidWhenTrimmed(text)) {
                 SKIPPED.merge(BLANKS, 1, Integer::sum);
                 error = Optional.empty();
             }
@@ -77,7 +77,7 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void configurations() throws IOException {
+    void validatesConfigurationsLikeMetalLb() throws IOException {
         int cases = 0;
         for (JsonNode configuration : VectorFile.read("pools.json").get("configurations")) {
             String id = configuration.get("id").asText();
@@ -96,15 +96,15 @@ class PoolsVectorsTest {
         assertTrue(cases > 0, "no configurations");
     }
 
-    private static boolean isReadWithoutBlanks(String text) {
+    private static boolean isValidWhenTrimmed(String text) {
         try {
             return !text.strip().equals(text) && AddressEntry.parse(text).equals(AddressEntry.parse(text.strip()));
-        } catch (InvalidTextException stillWrong) {
+        } catch (InvalidTextException e) {
             return false;
         }
     }
 
-    // The class of an entry's error is only in the original's text; that of a range over two families is ours.
+    // The vectors give the error class only as MetalLB's message. MIXED_FAMILIES is specific to metallb-java.
     private static Optional<Rule> addressRule(JsonNode entry) {
         String[] ends = entry.get("address").asText().split("-", 2);
         if (ends.length == 2) {
@@ -160,9 +160,9 @@ class PoolsVectorsTest {
         checkSize(what, expected.get("total"), v4.add(v6), pool.size());
     }
 
-    private static void checkSize(String what, JsonNode original, BigInteger counted, long ours) {
-        assertEquals(counted.min(MOST).longValueExact(), ours, what);
-        if (Long.parseLong(original.asText()) != ours) {
+    private static void checkSize(String what, JsonNode metallb, BigInteger counted, long actual) {
+        assertEquals(counted.min(MAX_COUNT).longValueExact(), actual, what);
+        if (Long.parseLong(metallb.asText()) != actual) {
             SKIPPED.merge(EXACT, 1, Integer::sum);
         }
     }
@@ -249,7 +249,7 @@ class PoolsVectorsTest {
     private static void checkAllocation(
             String what, ServiceAllocation allocation, JsonNode expected, JsonNode configuration) {
         assertEquals(expected.get("priority").asInt(), allocation.priority(), what);
-        // The original puts the names of the namespaces that are selected beside those that are listed.
+        // MetalLB merges the namespaces that are selected by label with those that are listed.
         Set<String> namespaces = new TreeSet<>(allocation.namespaces());
         for (JsonNode namespace : configuration.get("namespaces")) {
             if (matchesAny(allocation.namespaceSelectors(), labels(namespace))) {
@@ -269,16 +269,16 @@ class PoolsVectorsTest {
                     what);
         }
         List<String> selectors = texts(expected.get("serviceSelectors"));
-        List<String> ours = selectorTexts(allocation.serviceSelectors());
-        // With nothing else set the original adds a selector for everything; here no selector means the same.
-        assertEquals(selectors.equals(List.of("")) && ours.isEmpty() ? List.of() : selectors, ours, what);
+        List<String> actual = selectorTexts(allocation.serviceSelectors());
+        // If nothing else is set, MetalLB adds a selector that matches everything. An empty list is equivalent.
+        assertEquals(selectors.equals(List.of("")) && actual.isEmpty() ? List.of() : selectors, actual, what);
     }
 
     private static boolean matchesAny(List<LabelSelector> selectors, Map<String, String> labels) {
         return selectors.stream().anyMatch(selector -> selector.matches(labels));
     }
 
-    /** In the form of the vectors: for each advertisement the nodes and weights that it comes to with these nodes. */
+    /** Converts the advertisements to the format of the vectors: the selected nodes and their weights. */
     private static List<JsonNode> resolve(List<dev.metallbj.config.L2Advertisement> advertisements, JsonNode nodes) {
         List<JsonNode> resolved = new ArrayList<>();
         Set<List<Object>> effects = new HashSet<>();
@@ -301,9 +301,8 @@ class PoolsVectorsTest {
                             "nodes", selected,
                             "preferredNodes", preferred,
                             "serviceSelectors", selectorTexts(advertisement.serviceSelectors())));
-            // The original lists those of one effect once, whatever the order of interfaces, unless they carry
-            // preferences, which
-            // add up. Without preferences it makes no difference.
+            // MetalLB lists equivalent advertisements once, regardless of interface order, unless they have
+            // preferences, which add up.
             Set<String> interfaces = new TreeSet<>(advertisement.interfaces());
             if (effects.add(List.of(interfaces, selected, preferred, one.get("serviceSelectors")))
                     || !preferred.isEmpty()) {

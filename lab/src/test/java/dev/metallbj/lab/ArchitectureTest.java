@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** The rules of docs/development/architecture.md that a compiler does not check: what is pure stays pure, and dependencies go one way. */
+/** Enforces the rules of docs/development/architecture.md: pure packages stay pure, and dependencies go one way. */
 @AnalyzeClasses(packages = "dev.metallbj", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    /** No I/O, no clock, no random numbers, no threads, no log: what happens depends on the arguments alone. */
+    /**
+     * The packages without I/O, clock, randomness, threads or logging, whose results depend only on their arguments.
+     */
     private static final String[] PURE = {
         "dev.metallbj.config..",
         "dev.metallbj.election..",
@@ -55,14 +57,14 @@ class ArchitectureTest {
         "dev.metallbj.speaker.memberlist.meta..",
     };
 
-    /** Values, as long as nobody asks for names, see {@link #pureCodeReadsNoClock}. */
+    /** These classes are plain values unless they resolve names, which {@link #pureCodeReadsNoClock} forbids. */
     private static final Set<String> IP_ADDRESSES = Set.of("InetAddress", "Inet4Address", "UnknownHostException");
 
-    private static final Set<String> ASKS_THE_NETWORK =
+    private static final Set<String> NAME_RESOLUTION_METHODS =
             Set.of("getByName", "getAllByName", "getLocalHost", "getHostName", "getCanonicalHostName", "isReachable");
 
     @ArchTest
-    static final ArchRule pureCodeKnowsNoEdge = noClasses()
+    static final ArchRule pureCodeDoesNoIo = noClasses()
             .that()
             .resideInAnyPackage(PURE)
             .should()
@@ -85,7 +87,7 @@ class ArchitectureTest {
                     c -> c.getPackageName().equals("java.io") && !c.isEquivalentTo(java.io.Serializable.class)))
             .orShould()
             .dependOnClassesThat(DescribedPredicate.describe(
-                    "are of the network, addresses aside",
+                    "are network classes other than addresses",
                     c -> c.getPackageName().equals("java.net") && !IP_ADDRESSES.contains(c.getSimpleName())))
             .orShould()
             .dependOnClassesThat()
@@ -136,7 +138,7 @@ class ArchitectureTest {
     static final ArchRule servicePackagesHaveNoCycles =
             slices().matching("dev.metallbj.controller.service.(*)..").should().beFreeOfCycles();
 
-    /** A library of its own, for any program. */
+    /** memberlist is an independent library. */
     @ArchTest
     static final ArchRule memberlistStandsAlone = classes()
             .that()
@@ -146,9 +148,9 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.metallbj.memberlist..", "java..", "javax.crypto..", "org.slf4j..", "org.jspecify..");
 
-    /** The rest of the speaker knows gossip by one interface. */
+    /** The rest of the speaker uses gossip through one interface. */
     @ArchTest
-    static final ArchRule onePackageKnowsMemberlist = noClasses()
+    static final ArchRule onlyOnePackageUsesMemberlist = noClasses()
             .that()
             .resideInAPackage("dev.metallbj.speaker..")
             .and()
@@ -156,7 +158,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.metallbj.memberlist.."));
 
-    /** Within a turn of the announcer: decided, held, said on the wire, heard from it. What is heard counts in the next decisions. */
+    /** Each loop iteration decides, holds, sends and listens, in that order. Received packets affect the next one. */
     @ArchTest
     static final ArchRule announcementsGoOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
@@ -188,7 +190,7 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer();
 
     @ArchTest
-    static final ArchRule onlyCaptureKnowsPcap = noClasses()
+    static final ArchRule onlyCaptureUsesPcap = noClasses()
             .that()
             .resideOutsideOfPackages("dev.metallbj.speaker.capture..", "dev.metallbj.lab..")
             .should()
@@ -197,7 +199,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule everyPackageIsNullMarked = classes()
             .that()
-            // JMH's loops around the benchmarks.
+            // JMH generates these classes for the benchmarks.
             .resideOutsideOfPackage("..jmh_generated..")
             .should(resideInANullMarkedPackage());
 
@@ -206,7 +208,7 @@ class ArchitectureTest {
             String owner = access.getTargetOwner().getName();
             String name = access.getTarget().getName();
             return owner.equals("java.lang.System") && !name.equals("arraycopy") && !name.equals("identityHashCode")
-                    || owner.startsWith("java.net.Inet") && ASKS_THE_NETWORK.contains(name)
+                    || owner.startsWith("java.net.Inet") && NAME_RESOLUTION_METHODS.contains(name)
                     || owner.equals("java.lang.Math") && name.equals("random")
                     || owner.startsWith("java.time.") && name.equals("now");
         });

@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a killed lab leaves is removed by the next run, and what a living one has is not. */
+/** Tests that the next run cleans up after a killed lab, but leaves a running lab alone. */
 @NeedsLab
 class LeftoverIT {
     @Test
-    void theNextRunRemovesWhatAKilledOneLeft() throws IOException, InterruptedException {
+    void theNextRunCleansUpAfterAKilledLab() throws IOException, InterruptedException {
         Process owner = startOwner();
         try (BufferedReader output = owner.inputReader()) {
             String id = readRunId(output);
@@ -37,12 +37,12 @@ class LeftoverIT {
             try (Run other = Run.begin()) {
                 folder = other.folder().resolveSibling(id);
                 processes = processesIn(folder);
-                assertTrue(processes.stream().allMatch(ProcessId::isAlive), "another run must not touch a living one");
+                assertTrue(processes.stream().allMatch(ProcessId::isAlive), "another run must not touch a running lab");
                 assertTrue(namespaces().contains("lab-" + id + "-"));
             }
 
             owner.destroyForcibly().waitFor();
-            assertTrue(processes.stream().anyMatch(ProcessId::isAlive), "nothing but the lab itself was killed");
+            assertTrue(processes.stream().anyMatch(ProcessId::isAlive), "only the lab's JVM was killed");
             Run.begin().close();
             assertNothingIsLeft(id, folder, processes);
         } finally {
@@ -77,7 +77,7 @@ class LeftoverIT {
     }
 
     private static Process startOwner() throws IOException {
-        // Whoever runs tests in the background may have them ignore Ctrl-C, and a JVM that starts so does too.
+        // A background shell may ignore SIGINT, and the JVM would inherit that.
         return new ProcessBuilder(
                         "env",
                         "--default-signal=INT",
@@ -98,10 +98,10 @@ class LeftoverIT {
                 return line.substring("RUN ".length());
             }
         }
-        throw new AssertionError("the other JVM ended before its lab stood");
+        throw new AssertionError("the other JVM exited before its lab started");
     }
 
-    /** etcd, kube-apiserver and the sleeper, which writes its record itself: on a busy machine a while after the owner has started it. */
+    /** Waits for the records of etcd, kube-apiserver and the sleeper. Each writes its own, which can lag under load. */
     private static List<ProcessId> processesIn(Path folder) {
         List<String> records = new ArrayList<>();
         assertTrue(
@@ -110,7 +110,7 @@ class LeftoverIT {
                     records.addAll(recordsIn(folder));
                     return records.size() == 3 && records.stream().noneMatch(String::isBlank);
                 }),
-                () -> "etcd, kube-apiserver and the sleeper should be on record: " + records);
+                () -> "etcd, kube-apiserver and the sleeper should be recorded: " + records);
         return records.stream().map(ProcessId::parseStat).toList();
     }
 

@@ -32,9 +32,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Writes {@code crds/manifests}: one CustomResourceDefinition for each kind, made from the classes in {@code dev.metallbj.crd}.
+ * Generates the CRDs in {@code crds/manifests} from the classes in {@code dev.metallbj.crd}.
  *
- * <p>Lives among the tests because neither program needs it. {@code make crds} runs it; the output depends on the classes alone.
+ * <p>It is test code because neither component needs it. {@code make crds} runs it. The output depends only on the
+ * classes.
  */
 public final class ManifestGenerator {
     private static final List<Class<? extends MetallbResource>> KINDS = List.of(
@@ -50,7 +51,7 @@ public final class ManifestGenerator {
             BGPSessionState.class);
 
     private static final String HEADER =
-            "# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` writes it anew.\n";
+            "# Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.\n";
 
     private static final ObjectMapper YAML = new ObjectMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -60,12 +61,12 @@ public final class ManifestGenerator {
 
     private ManifestGenerator() {}
 
-    /** Writes to the folder named by the first argument, and the tables of the page named by the second. */
+    /** Writes the CRDs to the directory in the first argument, and updates the reference page in the second. */
     public static void main(String[] arguments) throws IOException {
-        Path folder = Path.of(arguments[0]);
-        Files.createDirectories(folder);
+        Path directory = Path.of(arguments[0]);
+        Files.createDirectories(directory);
         Map<String, String> files = generate();
-        try (DirectoryStream<Path> present = Files.newDirectoryStream(folder, "*.yaml")) {
+        try (DirectoryStream<Path> present = Files.newDirectoryStream(directory, "*.yaml")) {
             for (Path file : present) {
                 if (!files.containsKey(file.getFileName().toString())) {
                     Files.delete(file);
@@ -73,47 +74,47 @@ public final class ManifestGenerator {
             }
         }
         for (Map.Entry<String, String> file : files.entrySet()) {
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
         Path page = Path.of(arguments[1]);
-        Files.writeString(page, ReferencePage.update(Files.readString(page), files));
-        System.out.println("wrote " + files.size() + " manifests to " + folder + ", and the tables of " + page);
+        Files.writeString(page, ReferencePageGenerator.update(Files.readString(page), files));
+        System.out.println("wrote " + files.size() + " manifests to " + directory + ", and the tables of " + page);
     }
 
-    /** File name to content, in the order of the names. */
+    /** Returns the content of each file, sorted by file name. */
     static Map<String, String> generate() throws JsonProcessingException {
         Map<String, String> files = new TreeMap<>();
         for (Class<? extends MetallbResource> kind : KINDS) {
             ObjectNode manifest = YAML.valueToTree(fromClass(kind));
-            ManifestFinish.complete(kind, manifest);
+            CrdPostProcessor.complete(kind, manifest);
             add(manifest, files);
         }
         return files;
     }
 
     private static void add(ObjectNode manifest, Map<String, String> files) throws JsonProcessingException {
-        ManifestFinish.sort(manifest);
+        CrdPostProcessor.sort(manifest);
         files.put(manifest.at("/metadata/name").asText() + ".yaml", HEADER + YAML.writeValueAsString(manifest));
     }
 
     private static CustomResourceDefinition fromClass(Class<? extends MetallbResource> kind) {
-        AtomicReference<HasMetadata> made = new AtomicReference<>();
+        AtomicReference<HasMetadata> generated = new AtomicReference<>();
         new CRDGenerator()
                 .customResourceClasses(kind)
-                .withOutput(new Discarded())
+                .withOutput(new DiscardingOutput())
                 .withPostProcessor(new CRDPostProcessor() {
                     @Override
                     public HasMetadata process(HasMetadata crd, String version) {
-                        made.set(crd);
+                        generated.set(crd);
                         return crd;
                     }
                 })
                 .generate();
-        return (CustomResourceDefinition) made.get();
+        return (CustomResourceDefinition) generated.get();
     }
 
-    // The generator can only write; we want its object, so the text goes nowhere.
-    private static final class Discarded implements CRDGenerator.CRDOutput<OutputStream> {
+    // The generator always writes its result. Only the object is needed, so discard the text.
+    private static final class DiscardingOutput implements CRDGenerator.CRDOutput<OutputStream> {
         @Override
         public OutputStream outputFor(String name) {
             return new ByteArrayOutputStream();

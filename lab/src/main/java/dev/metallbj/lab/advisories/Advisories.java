@@ -17,36 +17,36 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Writes the page of a release that names the known advisories about its dependencies ({@code make advisories}). */
+/** Writes the release page that lists the known security advisories for dependencies ({@code make advisories}). */
 public final class Advisories {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private Advisories() {}
 
     /**
-     * Environment: {@code OSV_URL}, the server, as {@code https://osv.example}.
+     * Queries the server in the environment variable {@code OSV_URL}, such as {@code https://osv.example}.
      *
-     * @param arguments the page to write; bills of materials in CycloneDX's format
+     * @param arguments the page to write, followed by SBOM files in CycloneDX format
      */
     public static void main(String[] arguments) throws IOException {
         Path page = Path.of(arguments[0]);
-        List<Path> bills = Stream.of(arguments).skip(1).map(Path::of).toList();
+        List<Path> sboms = Stream.of(arguments).skip(1).map(Path::of).toList();
         String url = System.getenv().getOrDefault("OSV_URL", "");
-        String text = page(BillOfMaterials.read(bills), url, PATIENCE, LocalDate.now(ZoneOffset.UTC));
+        String text = page(SbomReader.read(sboms), url, REQUEST_TIMEOUT, LocalDate.now(ZoneOffset.UTC));
         Files.createDirectories(page.toAbsolutePath().getParent());
         Files.writeString(page, text);
         System.out.print(text);
     }
 
-    /** The page, which also says why there is no list. */
-    static String page(Collection<Dependency> dependencies, String url, Duration patience, LocalDate today) {
+    /** Returns the page. If the lookup was not possible, the page gives the reason. */
+    static String page(Collection<Dependency> dependencies, String url, Duration timeout, LocalDate today) {
         String subject = "the " + dependencies.size() + " packages in the image";
         String text;
         if (url.isEmpty()) {
             text = "Not looked up: no server was named (`OSV_URL`) that knows advisories about " + subject + ".\n";
         } else {
             try {
-                List<String> rows = rows(new OsvServer(url, patience), dependencies);
+                List<String> rows = rows(new OsvClient(url, timeout), dependencies);
                 text = rows.isEmpty()
                         ? "On " + today + " there were none about " + subject + ".\n"
                         : "Known on " + today + " about " + subject + ":\n\n"
@@ -54,19 +54,19 @@ public final class Advisories {
                                 + String.join("", rows);
             } catch (IOException e) {
                 text = "Not known: on " + today + " the server that was asked about " + subject
-                        + " gave no usable answer (" + cell(String.valueOf(e.getMessage())) + ").\n";
+                        + " gave no usable answer (" + escapeCell(String.valueOf(e.getMessage())) + ").\n";
             }
         }
         return "# Advisories\n\n" + text;
     }
 
-    private static List<String> rows(OsvServer server, Collection<Dependency> dependencies) throws IOException {
+    private static List<String> rows(OsvClient server, Collection<Dependency> dependencies) throws IOException {
         List<String> rows = new ArrayList<>();
         for (Map.Entry<Dependency, List<String>> found :
-                server.ids(dependencies).entrySet()) {
+                server.findAdvisoryIds(dependencies).entrySet()) {
             for (String id : found.getValue()) {
-                JsonNode advisory = server.advisory(id);
-                List<JsonNode> affected = affected(advisory, found.getKey());
+                JsonNode advisory = server.fetchAdvisory(id);
+                List<JsonNode> affected = findAffected(advisory, found.getKey());
                 if (affected.isEmpty() || !affected.stream().allMatch(Advisories::isUnimportant)) {
                     rows.add(row(id, advisory, found.getKey(), affected));
                 }
@@ -75,7 +75,7 @@ public final class Advisories {
         return rows;
     }
 
-    private static List<JsonNode> affected(JsonNode advisory, Dependency dependency) {
+    private static List<JsonNode> findAffected(JsonNode advisory, Dependency dependency) {
         List<JsonNode> affected = new ArrayList<>();
         for (JsonNode one : advisory.path("affected")) {
             JsonNode about = one.path("package");
@@ -87,7 +87,7 @@ public final class Advisories {
         return affected;
     }
 
-    /** Debian's word for what is no weakness in practice; some such entries are never closed. */
+    /** Debian's rating for entries that are not vulnerabilities in practice. Some of them are never closed. */
     private static boolean isUnimportant(JsonNode affected) {
         return affected.path("ecosystem_specific").path("urgency").asText().equals("unimportant");
     }
@@ -95,12 +95,12 @@ public final class Advisories {
     private static String row(String id, JsonNode advisory, Dependency dependency, List<JsonNode> affected) {
         Set<String> names = new LinkedHashSet<>(List.of(id));
         advisory.path("aliases").forEach(alias -> names.add(alias.asText()));
-        // Some databases write no summary.
+        // Some databases provide no summary.
         String summary = Stream.of("summary", "details")
                 .flatMap(field -> advisory.path(field).asText().strip().lines())
                 .findFirst()
                 .orElse("");
-        // One for each line of versions that was repaired.
+        // There is one fixed version for each release branch.
         Set<String> fixed = new LinkedHashSet<>();
         affected.forEach(one -> fixed.addAll(one.path("ranges").findValuesAsText("fixed")));
         return Stream.of(
@@ -109,12 +109,12 @@ public final class Advisories {
                         dependency.version(),
                         summary,
                         fixed.isEmpty() ? "none yet" : String.join(", ", fixed))
-                .map(Advisories::cell)
+                .map(Advisories::escapeCell)
                 .collect(joining(" | ", "| ", " |\n"));
     }
 
-    /** Text of others as Markdown that shows it as it is, in one line. */
-    private static String cell(String text) {
+    /** Escapes untrusted text for a one-line Markdown table cell. */
+    private static String escapeCell(String text) {
         return text.replaceAll("[\\p{Cntrl}\\s]+", " ").strip().replaceAll("([\\\\`*_\\[\\]<>|~&])", "\\\\$1");
     }
 }

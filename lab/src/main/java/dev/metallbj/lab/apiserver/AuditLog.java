@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the API server writes down of requests: who asked for what, and whether it was allowed. */
+/** Configures and reads the API server's audit log, which records each request with its user and result. */
 public final class AuditLog {
     private static final String FILE = "audit.log";
     private static final String POLICY = "audit-policy.yaml";
@@ -17,18 +17,18 @@ public final class AuditLog {
     private AuditLog() {}
 
     /**
-     * A request about objects.
+     * A resource request.
      *
-     * @param verb as RBAC has it
-     * @param group of the API; empty = the core's
-     * @param resource plural, with its subresource as {@code services/status}
-     * @param name of the object; empty = none in particular
-     * @param code of the answer; 403 = denied
+     * @param verb the RBAC verb
+     * @param group the API group, or empty for the core group
+     * @param resource the plural name and any subresource, such as {@code services/status}
+     * @param name the object's name, or empty for a collection
+     * @param code the response status; 403 means denied
      */
     public record Request(String verb, String group, String resource, String name, int code) {}
 
-    static void writePolicy(Path folder) throws IOException {
-        Files.writeString(folder.resolve(POLICY), """
+    static void writePolicy(Path directory) throws IOException {
+        Files.writeString(directory.resolve(POLICY), """
                 apiVersion: audit.k8s.io/v1
                 kind: Policy
                 omitStages: [RequestReceived]
@@ -38,20 +38,20 @@ public final class AuditLog {
                 """);
     }
 
-    static List<String> arguments(Path folder) {
+    static List<String> arguments(Path directory) {
         return List.of(
-                "--audit-policy-file=" + folder.resolve(POLICY),
-                "--audit-log-path=" + folder.resolve(FILE),
+                "--audit-policy-file=" + directory.resolve(POLICY),
+                "--audit-log-path=" + directory.resolve(FILE),
                 "--audit-log-mode=blocking");
     }
 
-    static List<Request> read(Path folder, String user) {
+    static List<Request> read(Path directory, String user) {
         List<Request> requests = new ArrayList<>();
         ObjectMapper mapper = new ObjectMapper();
         try {
-            for (String line : Files.readAllLines(folder.resolve(FILE))) {
+            for (String line : Files.readAllLines(directory.resolve(FILE))) {
                 if (!line.contains(user)) {
-                    continue; // most are about others, and parsing takes long
+                    continue; // skip other users' lines without the cost of parsing them
                 }
                 JsonNode event = mapper.readTree(line);
                 if (event.at("/user/username").asText().equals(user) && event.has("objectRef")) {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The data of an etcd that did not run, in a folder beside it. */
+/** A copy of the data directory of a stopped etcd, stored next to the original. */
 public final class StoreCopy {
     private final Path copy;
 
@@ -26,27 +26,30 @@ public final class StoreCopy {
         }
     }
 
-    void putBack(Path store) {
+    void restore(Path store) {
         try {
-            for (Path file : inside(store).sorted(Comparator.reverseOrder()).toList()) {
+            for (Path file :
+                    listContents(store).sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
             copyInto(store, copy);
         } catch (IOException e) {
-            throw new UncheckedIOException(store + " could not be put back", e);
+            throw new UncheckedIOException(store + " could not be restored", e);
         }
     }
 
-    /** @param target exists and is empty */
+    /**
+     * @param target an existing, empty directory
+     */
     private static void copyInto(Path target, Path source) throws IOException {
-        for (Path file : inside(source).sorted().toList()) {
+        for (Path file : listContents(source).sorted().toList()) {
             Files.copy(file, target.resolve(source.relativize(file)));
         }
     }
 
-    private static Stream<Path> inside(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return List.copyOf(files.filter(file -> !file.equals(folder)).toList()).stream();
+    private static Stream<Path> listContents(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return List.copyOf(files.filter(file -> !file.equals(directory)).toList()).stream();
         }
     }
 }

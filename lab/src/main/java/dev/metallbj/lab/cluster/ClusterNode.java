@@ -22,55 +22,55 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A machine of the cluster that runs Pods: network, mount, process, host name and cgroup namespaces of its own, and in them containerd, kubelet and
- * kube-proxy. Switch on and off from one thread at a time.
+ * A node that runs containerd, kubelet and kube-proxy in its own network, mount, PID, UTS and cgroup namespaces. Power
+ * it on and off from one thread at a time.
  */
 public final class ClusterNode {
     private static final List<String> LOGS = List.of("containerd.log", "images.log", "kubelet.log", "kube-proxy.log");
 
     private final Host host;
     private final Processes processes;
-    private final Path folder;
+    private final Path directory;
     private final Map<String, String> environment;
     private Child machine;
-    private Instant switchedOn = Instant.EPOCH;
+    private Instant poweredOnAt = Instant.EPOCH;
 
-    private ClusterNode(Host host, Processes processes, Path folder, Map<String, String> environment) {
+    private ClusterNode(Host host, Processes processes, Path directory, Map<String, String> environment) {
         this.host = host;
         this.processes = processes;
-        this.folder = folder;
+        this.directory = directory;
         this.environment = environment;
         this.machine = start();
     }
 
     /**
-     * Switches a new node on: its programs start as far as they can without an API server.
+     * Powers on a new node. Its kubelet and kube-proxy wait for {@link #join}.
      *
-     * @param index from 0
-     * @param pods how they are addressed
-     * @param programs folder of the Kubernetes programs
-     * @param images OCI archives, imported at each start
+     * @param index the node's position, from 0
+     * @param pods the Pod address plan
+     * @param binaries the directory of the Kubernetes binaries
+     * @param images OCI archives, which are imported on each start
      */
     static ClusterNode start(
-            Host host, int index, PodNetwork pods, Processes processes, Path programs, List<Path> images) {
+            Host host, int index, PodNetwork pods, Processes processes, Path binaries, List<Path> images) {
         try {
-            Path folder = Files.createDirectory(processes.run().folder().resolve(host.name()));
+            Path directory = Files.createDirectory(processes.run().folder().resolve(host.name()));
             Map<String, String> environment = new HashMap<>();
             environment.put("NODE_NETNS", host.namespace().file().toString());
             environment.put("NODE_CGROUP", NodeCgroups.create(processes.run(), host.name()));
             environment.put("NODE_NAME", host.name());
             environment.put("NODE_IP", host.addresses().ip());
-            environment.put("NODE_FOLDER", folder.toString());
+            environment.put("NODE_FOLDER", directory.toString());
             environment.put("NODE_IMAGES", images.stream().map(Path::toString).collect(Collectors.joining(" ")));
             environment.put("REGISTRY", Registry.ADDRESS);
             environment.put("POD_RANGE", pods.range(index));
             environment.put("POD_GATEWAY", pods.gateway(index));
             environment.put("POD_RANGES", pods.ranges());
-            environment.put("POD_DESTINATIONS", pods.everything());
-            environment.put("KUBERNETES_PROGRAMS", programs.toString());
-            return new ClusterNode(host, processes, folder, environment);
+            environment.put("POD_DESTINATIONS", pods.defaultRoute());
+            environment.put("KUBERNETES_PROGRAMS", binaries.toString());
+            return new ClusterNode(host, processes, directory, environment);
         } catch (IOException e) {
-            throw new UncheckedIOException("no folder for " + host, e);
+            throw new UncheckedIOException("no directory for " + host, e);
         }
     }
 
@@ -78,40 +78,40 @@ public final class ClusterNode {
         try {
             Files.deleteIfExists(imagesImported());
         } catch (IOException e) {
-            throw new UncheckedIOException("the last start's mark of " + host + " could not be removed", e);
+            throw new UncheckedIOException("the image import marker of " + host + " could not be removed", e);
         }
-        switchedOn = Instant.now();
+        poweredOnAt = Instant.now();
         String script = ProjectFiles.get("lab/cluster/node.sh").toString();
         return processes.start(Command.of(host.name(), List.of(script)).withEnvironment(environment));
     }
 
-    /** The user that a node's kubelet is for the API server. */
+    /** Returns the user that a node's kubelet authenticates as. */
     static String user(String node) {
         return "system:node:" + node;
     }
 
-    /** Lets kubelet and kube-proxy start. */
+    /** Provides the kubeconfigs that kubelet and kube-proxy are waiting for. */
     void join(ApiServer apiServer) {
-        give("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
-        give("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
+        copyToNode("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
+        copyToNode("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
     }
 
-    private void give(String name, Path file) {
+    private void copyToNode(String name, Path file) {
         try {
-            // Whole or not at all: the node is waiting for it.
-            Path copy = Files.copy(file, folder.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
-            Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+            // Move the file atomically, because the node is polling for it.
+            Path copy = Files.copy(file, directory.resolve("." + name), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(copy, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new UncheckedIOException(name + " could not be given to " + host, e);
+            throw new UncheckedIOException(name + " could not be copied to " + host, e);
         }
     }
 
-    /** Is there once this start has imported all images. */
+    /** Returns the marker file that the node creates after it has imported all images. */
     private Path imagesImported() {
-        return folder.resolve("images-imported");
+        return directory.resolve("images-imported");
     }
 
-    /** Waits until all images are there. */
+    /** Waits until all images are imported. */
     void awaitImages(Duration limit) {
         Path done = imagesImported();
         if (!Await.until(limit, () -> Files.exists(done) || !machine.isAlive()) || !Files.exists(done)) {
@@ -120,73 +120,73 @@ public final class ClusterNode {
         }
     }
 
-    /** Of the machine and of the Node object. */
+    /** Returns the name of both the host and the Node object. */
     public String name() {
         return host.name();
     }
 
-    /** The machine on the segment. */
+    /** Returns the node's host on the segment. */
     public Host host() {
         return host;
     }
 
-    /** When it was last switched on. */
-    Instant switchedOn() {
-        return switchedOn;
+    /** Returns when the node was last powered on. */
+    Instant poweredOnAt() {
+        return poweredOnAt;
     }
 
-    /** Its process 1, as the machine sees it: {@code nsenter} takes it. Only while it is on. */
+    /** Returns the host PID of the node's top process, for {@code nsenter}. Valid only while the node is on. */
     public long pid() {
         return machine.pid();
     }
 
-    /** Whether its programs run: false after a power cut, and when one of them has ended. */
+    /** Returns whether the node is running. It stops when it is powered off or one of its daemons exits. */
     public boolean isOn() {
         return machine.isAlive();
     }
 
     /**
-     * Sends a signal to the programs in its Pods whose command line has a word. Neither the API server nor the kubelet is told.
+     * Signals the node's processes whose command line contains a word, bypassing the API server and the kubelet.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if no process matches
      */
     public void signal(String word, Signal signal) {
-        List<ProcessId> programs = ProcessHandle.of(machine.pid()).stream()
+        List<ProcessId> matches = ProcessHandle.of(machine.pid()).stream()
                 .flatMap(ProcessHandle::descendants)
                 .filter(process -> commandLine(process.pid()).contains(word))
                 .flatMap(process -> ProcessId.of(process.pid()).stream())
                 .toList();
-        if (programs.isEmpty()) {
-            throw new IllegalStateException("no program on " + this + " has \"" + word + "\" in its command line");
+        if (matches.isEmpty()) {
+            throw new IllegalStateException("no process on " + this + " has \"" + word + "\" in its command line");
         }
-        programs.forEach(program -> program.signal(signal));
+        matches.forEach(process -> process.signal(signal));
     }
 
     private static String commandLine(long pid) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
         } catch (IOException e) {
-            return ""; // it has ended
+            return ""; // the process has exited
         }
     }
 
-    /** A power cut: its link goes down, then everything that it runs is killed. */
+    /** Simulates a power failure: takes the link down, then kills all of the node's processes. */
     public void powerOff() {
         host.unplug();
         machine.kill();
     }
 
-    /** Power again: it starts with what its disk has. */
+    /** Boots the node again with the data on its disk. */
     public void powerOn() {
         host.plugIn();
         machine = start();
     }
 
-    /** The end of each of its programs' logs, for messages. */
+    /** Returns the end of each daemon's log, for error messages. */
     String logTails() {
         StringBuilder tails = new StringBuilder(machine.logTail(5));
         for (String log : LOGS) {
-            Path file = folder.resolve(log);
+            Path file = directory.resolve(log);
             if (Files.exists(file)) {
                 tails.append("\nthe end of ").append(file).append(":\n").append(tail(file));
             }

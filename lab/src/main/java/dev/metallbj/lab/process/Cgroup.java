@@ -12,11 +12,11 @@ import java.util.Optional;
 
 /**
  * A CPU and memory limit as the kubelet sets it for a container: one cgroup with cgroup v2, or one in each of the v1
- * hierarchies cpu, cpuacct and memory. Removed with its run. Any thread.
+ * hierarchies cpu, cpuacct and memory. It is removed with its run. Thread-safe.
  */
 public final class Cgroup {
     private static final List<String> CONTROLLERS = List.of("cpu", "cpuacct", "memory");
-    private static final long PERIOD_MICROS = 100_000; // what the kubelet uses
+    private static final long PERIOD_MICROS = 100_000; // the kubelet's default
 
     private final boolean v2 = CgroupHierarchy.isV2();
     private final String name;
@@ -25,31 +25,31 @@ public final class Cgroup {
         this.name = name;
     }
 
-    /** Why limits cannot be set on this machine; empty if they can. */
+    /** Returns the reason why limits cannot be set on this machine, or empty if they can. */
     public static Optional<String> unavailable() {
         return CgroupHierarchy.unavailable(CONTROLLERS);
     }
 
     /**
-     * Makes a group.
+     * Creates a cgroup.
      *
      * @param name unique in the run
-     * @param milliCpu 1000 is one core; at least 10
-     * @param memoryBytes above 0; above it the kernel kills a process of the group
+     * @param milliCpu the CPU limit in millicores, at least 10
+     * @param memoryBytes the memory limit, greater than 0; the kernel kills a process if it is exceeded
      * @throws UncheckedIOException if the machine has no writable cgroups, see {@link #unavailable}
      */
     public static Cgroup create(Run run, String name, int milliCpu, long memoryBytes) {
         if (milliCpu < 10 || memoryBytes <= 0) {
-            throw new IllegalArgumentException("a limit is at least 10 thousandths of a CPU and one byte, not "
-                    + milliCpu + " and " + memoryBytes);
+            throw new IllegalArgumentException(
+                    "a limit is at least 10 millicores and one byte, not " + milliCpu + " and " + memoryBytes);
         }
         CgroupHierarchy.prepareRoot();
         Cgroup cgroup = new Cgroup("metallb-lab-" + run.id() + "-" + name);
         try {
             for (String controller : CONTROLLERS) {
-                run.records().cgroup(cgroup.folder(controller));
-                // Two controllers may share one hierarchy, and then one folder.
-                Files.createDirectories(cgroup.folder(controller));
+                run.records().cgroup(cgroup.directory(controller));
+                // Two controllers may share a hierarchy, and therefore a directory.
+                Files.createDirectories(cgroup.directory(controller));
             }
             if (!cgroup.v2) {
                 cgroup.write("cpu", "cpu.cfs_period_us", PERIOD_MICROS);
@@ -57,15 +57,15 @@ public final class Cgroup {
             cgroup.writeQuota(milliCpu);
             cgroup.writeMemoryLimit(memoryBytes);
         } catch (IOException e) {
-            throw new UncheckedIOException("cgroup " + cgroup.name + " could not be made", e);
+            throw new UncheckedIOException("cgroup " + cgroup.name + " could not be created", e);
         }
         return cgroup;
     }
 
     /**
-     * Changes the CPU limit of its processes, at once.
+     * Changes the CPU limit immediately.
      *
-     * @param milliCpu 1000 is one core; at least 10
+     * @param milliCpu the limit in millicores, at least 10
      */
     public void limitCpu(int milliCpu) {
         try {
@@ -78,7 +78,7 @@ public final class Cgroup {
     private void writeQuota(int milliCpu) throws IOException {
         long quotaMicros = milliCpu * PERIOD_MICROS / 1000;
         if (v2) {
-            Files.writeString(folder("cpu").resolve("cpu.max"), quotaMicros + " " + PERIOD_MICROS);
+            Files.writeString(directory("cpu").resolve("cpu.max"), quotaMicros + " " + PERIOD_MICROS);
         } else {
             write("cpu", "cpu.cfs_quota_us", quotaMicros);
         }
@@ -87,25 +87,25 @@ public final class Cgroup {
     private void writeMemoryLimit(long bytes) throws IOException {
         Files.writeString(memoryLimitFile(), Long.toString(bytes));
         // By default the kubelet denies swap to containers. The file exists only with cgroup v2 and swap accounting.
-        if (Files.exists(folder("memory").resolve("memory.swap.max"))) {
+        if (Files.exists(directory("memory").resolve("memory.swap.max"))) {
             write("memory", "memory.swap.max", 0);
         }
     }
 
     /** Returns the file that holds the memory limit in bytes. */
     public Path memoryLimitFile() {
-        return folder("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
+        return directory("memory").resolve(v2 ? "memory.max" : "memory.limit_in_bytes");
     }
 
-    /** Files that a process writes its id to in order to join. */
+    /** Returns the files to which a process writes its PID to join the cgroup. */
     List<Path> processFiles() {
         return CONTROLLERS.stream()
-                .map(controller -> folder(controller).resolve("cgroup.procs"))
+                .map(controller -> directory(controller).resolve("cgroup.procs"))
                 .distinct()
                 .toList();
     }
 
-    /** How many of its processes the kernel has killed because the memory limit was reached. */
+    /** Returns the number of processes that the kernel has killed at the memory limit. */
     public long oomKills() {
         return line("memory", v2 ? "memory.events" : "memory.oom_control", "oom_kill ");
     }
@@ -118,33 +118,33 @@ public final class Cgroup {
         return number("memory", v2 ? "memory.peak" : "memory.max_usage_in_bytes");
     }
 
-    /** What counts now, in bytes, as {@code kubectl top} shows it: without the pages of files that nobody has used for a while. */
+    /** Returns the working set in bytes, as in {@code kubectl top}: the usage without inactive file pages. */
     public long workingSet() {
         return v2
                 ? number("memory", "memory.current") - line("memory", "memory.stat", "inactive_file ")
                 : number("memory", "memory.usage_in_bytes") - line("memory", "memory.stat", "total_inactive_file ");
     }
 
-    /** CPU time that its processes have used so far. */
+    /** Returns the CPU time that the cgroup has used. */
     public Duration cpuTime() {
         return v2
                 ? Duration.of(line("cpu", "cpu.stat", "usage_usec "), ChronoUnit.MICROS)
                 : Duration.ofNanos(number("cpuacct", "cpuacct.usage"));
     }
 
-    /** For how long so far its processes were held back because the quota of a period was used up. */
+    /** Returns the total time for which the CPU quota has throttled the cgroup. */
     public Duration throttled() {
         return v2
                 ? Duration.of(line("cpu", "cpu.stat", "throttled_usec "), ChronoUnit.MICROS)
                 : Duration.ofNanos(line("cpu", "cpu.stat", "throttled_time "));
     }
 
-    private Path folder(String controller) {
+    private Path directory(String controller) {
         return CgroupHierarchy.root(controller).resolve(name);
     }
 
     private void write(String controller, String file, long value) throws IOException {
-        Files.writeString(folder(controller).resolve(file), Long.toString(value));
+        Files.writeString(directory(controller).resolve(file), Long.toString(value));
     }
 
     private long number(String controller, String file) {
@@ -162,7 +162,7 @@ public final class Cgroup {
 
     private String read(String controller, String file) {
         try {
-            return Files.readString(folder(controller).resolve(file));
+            return Files.readString(directory(controller).resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(file + " of cgroup " + name + " could not be read", e);
         }

@@ -19,20 +19,22 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes the AOT caches of both programs, as built in {@link ProjectFiles#dist}, by a run in which they do what they do in a cluster: a webhook called, pools, addresses, an announcement, gossip, a handover, a stand-in, a scrape, the end.
+ * Builds the AOT caches of both components in {@link ProjectFiles#dist} from a realistic training run: webhook calls,
+ * pools, allocation, announcement, gossip, a handover, a stand-in, a scrape and shutdown.
  *
- * <p>Does nothing where they are up to date. Exit codes: 0 made, 1 something failed, 2 it cannot run here.
+ * <p>It does nothing if the caches are up to date. The exit code is 0 on success, 1 on failure, and 2 for a missing
+ * prerequisite.
  */
 public final class Training {
-    private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final Duration PACE = Duration.ofMillis(50);
-    private static final String OPERATOR = "metallb"; // as in the manifests
-    private static final String USERS = "default";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final String OPERATOR_NAMESPACE = "metallb"; // as in the manifests
+    private static final String SERVICE_NAMESPACE = "default";
     private static final List<String> SERVICES = List.of("web-service", "database");
 
     private final Lab lab;
-    private final Recording controllerClasses;
-    private final Recording speakerClasses;
+    private final AotRecording controllerClasses;
+    private final AotRecording speakerClasses;
 
     private Training(Lab lab) {
         this.lab = lab;
@@ -40,32 +42,32 @@ public final class Training {
         this.speakerClasses = ofSpeaker(lab.run().folder());
     }
 
-    private static Recording ofController(Path folder) {
-        return Recording.of(Program.Kind.CONTROLLER, folder);
+    private static AotRecording ofController(Path directory) {
+        return AotRecording.of(Program.Kind.CONTROLLER, directory);
     }
 
-    private static Recording ofSpeaker(Path folder) {
-        return Recording.of(Program.Kind.SPEAKER, folder);
+    private static AotRecording ofSpeaker(Path directory) {
+        return AotRecording.of(Program.Kind.SPEAKER, directory);
     }
 
     private static boolean isUpToDate() {
-        Path nowhere = Path.of(""); // nothing is recorded
+        Path nowhere = Path.of(""); // unused, because nothing is recorded
         return ofController(nowhere).isUpToDate() && ofSpeaker(nowhere).isUpToDate();
     }
 
-    /** Trains and ends the JVM. */
+    /** Runs the training and exits the JVM. */
     public static void main(String[] args) {
         if (isUpToDate()) {
             return;
         }
-        Optional<String> obstacle = Requirements.check().or(Training::noApiServer);
-        if (obstacle.isPresent()) {
-            System.err.println("no AOT caches, programs start slower: " + obstacle.get());
+        Optional<String> problem = Requirements.check().or(Training::checkApiServer);
+        if (problem.isPresent()) {
+            System.err.println("skipping the AOT caches, so the components start more slowly: " + problem.get());
             System.exit(2);
         }
         try (Lab lab = Lab.builder()
                 .nodes(2)
-                .namespace(OPERATOR)
+                .namespace(OPERATOR_NAMESPACE)
                 .crds(ProjectFiles.get("crds/manifests"))
                 .start()) {
             new Training(lab).run();
@@ -76,50 +78,50 @@ public final class Training {
         System.exit(0);
     }
 
-    /** Building one takes minutes, which nobody expects of this. */
-    private static Optional<String> noApiServer() {
+    /** Does not install the API server, because that can take minutes. */
+    private static Optional<String> checkApiServer() {
         return Binaries.present().isPresent()
                 ? Optional.empty()
-                : Optional.of("there is no kube-apiserver; make apiserver builds one");
+                : Optional.of("there is no kube-apiserver; run make apiserver");
     }
 
     private void run() {
         Map<String, String> record = controllerClasses.begin();
-        // Without recording: classes in the cache are loaded at every start, and a certificate is made at the first
-        // only.
+        // Create the certificate without recording. Only the first start needs those classes, but every start loads the
+        // whole cache.
         LoopbackWebhook.withCertificate(lab);
         Node first = lab.nodes().getFirst();
         Program controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
         Program speaker = lab.startSpeaker(first, List.of(), speakerClasses.begin(), Optional.empty());
-        controller.awaitReady(LIMIT);
-        speaker.awaitReady(LIMIT);
-        work(controller, speaker);
+        controller.awaitReady(TIMEOUT);
+        speaker.awaitReady(TIMEOUT);
+        runWorkload(controller, speaker);
         controllerClasses.end(controller);
         speakerClasses.end(speaker);
-        report(controllerClasses.make(lab.processes()), controllerClasses);
-        report(speakerClasses.make(lab.processes()), speakerClasses);
+        report(controllerClasses.buildCache(lab.processes()), controllerClasses);
+        report(speakerClasses.buildCache(lab.processes()), speakerClasses);
     }
 
-    private void work(Program controller, Program speaker) {
-        apply("ipaddresspool.yaml", OPERATOR);
-        apply("l2advertisement-minimal.yaml", OPERATOR);
-        apply("services.yaml", USERS);
-        SERVICES.forEach(service -> lab.endpoints().setReady(USERS, service, lab.nodes()));
+    private void runWorkload(Program controller, Program speaker) {
+        apply("ipaddresspool.yaml", OPERATOR_NAMESPACE);
+        apply("l2advertisement-minimal.yaml", OPERATOR_NAMESPACE);
+        apply("services.yaml", SERVICE_NAMESPACE);
+        SERVICES.forEach(service -> lab.endpoints().setReady(SERVICE_NAMESPACE, service, lab.nodes()));
         List<String> addresses = SERVICES.stream().map(this::awaitAddress).toList();
-        addresses.forEach(
-                ip -> await("an answer for " + ip, () -> !lab.client().arp(ip).isEmpty()));
+        addresses.forEach(ip ->
+                await("an ARP reply for " + ip, () -> !lab.client().arp(ip).isEmpty()));
         Program other = lab.startSpeaker(lab.nodes().getLast());
         await("two members of the group", () -> speaker.members("alive") == 2);
-        apply("l2advertisement-full.yaml", OPERATOR);
+        apply("l2advertisement-full.yaml", OPERATOR_NAMESPACE);
         controller.metrics();
         speaker.metrics();
-        standIn(other, addresses.getLast());
+        exerciseStandIn(other, addresses.getLast());
         Program next = lab.startSpeaker(lab.nodes().getLast());
-        next.awaitReady(LIMIT);
+        next.awaitReady(TIMEOUT);
         next.stop();
         lab.kubernetes()
                 .services()
-                .inNamespace(USERS)
+                .inNamespace(SERVICE_NAMESPACE)
                 .withName(SERVICES.getFirst())
                 .delete();
         await("one member of the group", () -> speaker.members("alive") == 1);
@@ -128,17 +130,17 @@ public final class Training {
                 () -> !lab.client().arp(addresses.getLast()).isEmpty());
     }
 
-    /** As in every rolling update. Classes that had to be loaded then would take most of a second of a CPU quota. */
-    private void standIn(Program other, String address) {
+    /** Every rolling update uses a stand-in. Loading its classes then would take most of a second under a CPU limit. */
+    private void exerciseStandIn(Program other, String address) {
         Node node = lab.nodes().getLast();
-        other.awaitReady(LIMIT);
-        ServiceHome.set(lab.kubernetes(), USERS, SERVICES.getLast(), node);
+        other.awaitReady(TIMEOUT);
+        ServiceHome.set(lab.kubernetes(), SERVICE_NAMESPACE, SERVICES.getLast(), node);
         MacAddress mac = MacAddress.parse(node.host().addresses().mac());
         await(
                 address + " at " + node,
                 () -> lab.client().arp(address).stream()
                         .anyMatch(answer -> answer.mac().equals(mac)));
-        Await.pause(Duration.ofSeconds(1)); // they test whether frames in another name pass
+        Await.pause(Duration.ofSeconds(1)); // wait for the anti-spoofing check
         other.kill();
         await("a stand-in for " + node, () -> !lab.client().arp(address).isEmpty());
     }
@@ -155,14 +157,14 @@ public final class Training {
     }
 
     private List<String> addresses(String service) {
-        return ServiceAddresses.of(lab.kubernetes(), USERS, service);
+        return ServiceAddresses.of(lab.kubernetes(), SERVICE_NAMESPACE, service);
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Await.require(PACE, LIMIT, condition, () -> "not yet " + what);
+        Await.require(POLL_INTERVAL, TIMEOUT, condition, () -> "still waiting for " + what);
     }
 
-    private static void report(long bytes, Recording recording) {
+    private static void report(long bytes, AotRecording recording) {
         System.out.printf("%s: %d MiB%n", recording.cache(), bytes >> 20);
     }
 }

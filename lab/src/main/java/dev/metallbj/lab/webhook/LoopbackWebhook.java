@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The webhook of a lab's controller, called by its API server on the loopback interface that they share, through a name that it resolves itself. */
+/**
+ * Registers the controller's webhook in a lab. The API server calls it on their shared loopback interface, through an
+ * ExternalName Service.
+ */
 public final class LoopbackWebhook {
     private static final int PORT = 9443;
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final String MANIFEST = """
             apiVersion: v1
@@ -40,14 +43,14 @@ public final class LoopbackWebhook {
               sideEffects: None
             """;
 
-    /** Makes the controller serve it, see {@link Lab#startController(String...)}. */
+    /** The flags that make the controller serve the webhook, for {@link Lab#startController(String...)}. */
     public static final List<String> FLAGS = List.of("--webhook-mode=enabled", "--webhook-port=" + PORT);
 
     private LoopbackWebhook() {}
 
     /**
-     * Registers it and lets a controller make its certificate, so that the next ones find it, as after the first start in a cluster. From then on pools
-     * and advertisements can only be written while a controller runs with {@link #FLAGS}.
+     * Registers the webhook and runs a controller once to create its certificate, as the first start in a cluster does.
+     * Afterwards, pools and advertisements can be written only while a controller runs with {@link #FLAGS}.
      */
     public static void withCertificate(Lab lab) {
         lab.apiServer()
@@ -55,7 +58,7 @@ public final class LoopbackWebhook {
                 .applyText(
                         MANIFEST, lab.namespace(), Map.of("OPERATOR", lab.namespace(), "PORT", Integer.toString(PORT)));
         Program controller = lab.startController(FLAGS, Map.of(), Optional.empty());
-        controller.awaitReady(LIMIT);
+        controller.awaitReady(TIMEOUT);
         controller.stop();
     }
 }

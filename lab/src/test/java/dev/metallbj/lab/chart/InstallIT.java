@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart in a real API server: installation, upgrade, removal, and what becomes of pools and addresses. */
+/** Tests install, upgrade and uninstall on a real API server, and their effect on pools and IPs. */
 @Tag("chart")
 class InstallIT {
     private static final String WITHOUT_WEBHOOKS = "\ncontroller: {webhookMode: disabled}\n";
@@ -58,7 +58,7 @@ class InstallIT {
     }
 
     @Test
-    void poolsOfTheValuesKeepTheirUidUntilTheyAreTakenOut() {
+    void inlinePoolsKeepTheirUidsUntilTheyAreRemoved() {
         cluster.upgrade(Charts.CHART, ONE_POOL);
         try (Controller controller = cluster.runController()) {
             Map<String, String> first = cluster.uids();
@@ -89,7 +89,7 @@ class InstallIT {
     }
 
     @Test
-    void poolsAndAddressesOutliveTheReleaseAndMeetTheNextOne() {
+    void poolsAndIpsSurviveAReinstall() {
         cluster.upgrade(Charts.CHART, ONE_POOL);
         Map<String, String> uids;
         try (Controller controller = cluster.runController()) {
@@ -118,7 +118,7 @@ class InstallIT {
     }
 
     @Test
-    void aPoolThatIsRefusedKeepsNoOtherAndIsNamed() {
+    void aRejectedPoolIsReportedAndDoesNotBlockOthers() {
         cluster.upgrade(Charts.CHART, """
                 ipAddressPools:
                 - {name: bad, addresses: [192.0.2.0/28], avoidBuggyIP: true}
@@ -141,7 +141,7 @@ class InstallIT {
     }
 
     @Test
-    void valuesFilesOfUsersInstallAndTheirObjectsExist() throws Exception {
+    void sampleValuesFilesInstallAndCreateTheirObjects() throws Exception {
         Set<String> seen = new HashSet<>();
         for (Path file : Charts.valuesFiles()) {
             String text = Files.readString(file);
@@ -162,9 +162,9 @@ class InstallIT {
         assertEquals(Set.of("IPAddressPool/primary", "L2Advertisement/primary"), seen);
     }
 
-    /** Also after the controller has written its authority into the webhook configuration. */
+    /** This also holds after the controller has written its CA bundle into the webhook configuration. */
     @Test
-    void whatIsAppliedTwiceIsNotChanged() {
+    void reapplyingTheChartChangesNothing() {
         String notes = cluster.upgrade(
                 Charts.CHART, "{frrk8s: {enabled: true}, contoller: {}, speaker: {frr: {enabled: false}}}");
         assertTrue(
@@ -182,7 +182,7 @@ class InstallIT {
             assertEquals(before, versions());
             assertEquals(webhooks, configuration());
 
-            // As ArgoCD or kubectl apply --server-side would.
+            // Apply the manifest as Argo CD or kubectl apply --server-side would.
             String manifest = cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM);
             cluster.server().manifests().applyText(manifest, SYSTEM, Map.of());
             Map<String, String> applied = versions();
@@ -213,7 +213,7 @@ class InstallIT {
         return names;
     }
 
-    /** The resource versions of all objects of the release. */
+    /** Returns the resourceVersions of all objects in the release. */
     private static Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         String manifest = cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM);
@@ -264,9 +264,9 @@ class InstallIT {
         return ingress.isEmpty() ? "" : ingress.getFirst().getIp();
     }
 
-    /** As a user of the repository does it, but for {@code --wait}: nothing runs Pods here. */
+    /** Follows a user's steps, except for {@code --wait}, because no Pods run here. */
     @Test
-    void aRepositoryServesIt() throws Exception {
+    void installsFromAChartRepository() throws Exception {
         Path files = Files.createDirectories(folder.resolve("repository"));
         for (String version : List.of("0.1.0", "0.1.1")) {
             dev.metallbj.lab.linux.Commands.run(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the chart renders and what its refusals show, with a real {@code kubectl apply} that takes no field which the API server does not know. */
+/** Applies the chart's output, and the manifests in its error messages, with strict {@code kubectl} validation. */
 @Tag("chart")
 class StrictApplyIT {
     private static final String KINDS =
@@ -39,7 +39,7 @@ class StrictApplyIT {
         kubectl = new Kubectl(Binaries.find().kubectl(), cluster.server().kubeconfig());
         kubectl.run("apply", "--validate=strict", "-f", KINDS);
         kubectl.run("wait", "--for=condition=Established", "-f", KINDS);
-        // The definitions; they are the same in all tests.
+        // Install the CRDs, which are the same in all tests.
         apply(cluster.helm().run("template", "metallb", Charts.CHART, "-n", ChartCluster.SYSTEM));
     }
 
@@ -49,14 +49,14 @@ class StrictApplyIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void aWholeCopyOfTheOriginalsDefaultsIsApplied(String version) {
+    void aFullCopyOfMetalLbsDefaultsApplies(String version) {
         String copy = MetalLbDefaults.file(version);
         apply(rendered(copy));
         apply(rendered(copy, "-f", Charts.file(folder, CopiedValuesIT.ALL_ON)));
     }
 
     @Test
-    void everythingThatSpeaksHttpsIsApplied() {
+    void allHttpsSettingsApply() {
         String on = Charts.file(folder, CopiedValuesIT.ALL_ON);
         apply(rendered("{controller: {replicas: 2}, prometheus: {secureMetrics: true}}", "-f", on));
         apply(rendered("tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}", "-f", on));
@@ -70,8 +70,8 @@ class StrictApplyIT {
     }
 
     @Test
-    void theInlineConfigurationComesBackAsObjects() {
-        Map<String, String> specs = appliedFrom(Charts.refusal(cluster.helm(), folder, """
+    void convertsConfigInlineToCustomResources() {
+        Map<String, String> specs = appliedFrom(Charts.renderError(cluster.helm(), folder, """
                 configInline:
                   peers:
                   - {peer-address: 203.0.113.1, peer-asn: 4200000000, my-asn: 64501, password: hunter2, node-selectors: [{match-labels: {rack-no: a}}]}
@@ -110,9 +110,9 @@ class StrictApplyIT {
                 specs);
     }
 
-    /** As it was in MetalLB's ConfigMap, and as it is found there. */
+    /** Covers both the content of MetalLB's old ConfigMap and the ConfigMap itself. */
     @Test
-    void theTextOfTheOldConfigMapIsReadToo() {
+    void convertsTheOldConfigMap() {
         String text = """
                 address-pools:
                 - name: default
@@ -125,7 +125,8 @@ class StrictApplyIT {
                 "{addresses=[192.0.2.200/29], autoAssign=true, avoidBuggyIPs=false}",
                 "L2Advertisement/default",
                 "{ipAddressPools=[default]}");
-        assertEquals(wanted, appliedFrom(Charts.refusal(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
+        assertEquals(
+                wanted, appliedFrom(Charts.renderError(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
 
         String file = Charts.file(folder, text);
         kubectl.run("create", "configmap", "old", "-n", ChartCluster.SYSTEM, "--from-file=config=" + file);
@@ -150,7 +151,7 @@ class StrictApplyIT {
     }
 
     @Test
-    void theNotesSayWhatBecameOfACopy() {
+    void theNotesExplainCopiedValues() {
         String old = notes(MetalLbDefaults.file("0.15.3")
                 .replace("\"repository\":\"quay.io/metallb/speaker\",\"tag\":null", "\"tag\":\"v0.15.3\""));
         assertTrue(
@@ -184,20 +185,20 @@ class StrictApplyIT {
     }
 
     private static String rendered(String values, String... arguments) {
-        // What is there of the release is nobody's: the definitions would only take time.
+        // Omit the CRDs, which are already installed and slow to apply.
         return Charts.render(cluster.helm(), folder, values, arguments)
                 .text()
                 .replaceAll("(?s)\n---\n# Source: metallb/templates/crds.yaml.*?(?=\n---\n)", "");
     }
 
-    /** The specs of the objects that a refusal shows, after they were applied as it says. */
-    private static Map<String, String> appliedFrom(String refusal) {
-        UsersObjects.awaitKinds(cluster);
+    /** Applies the manifests in an error message, and returns the specs of the resulting objects. */
+    private static Map<String, String> appliedFrom(String error) {
+        UserObjects.awaitKinds(cluster);
         cluster.deletePools();
-        // Nobody answers it here.
+        // The webhook is unreachable here.
         kubectl.run("delete", "validatingwebhookconfiguration", "metallb-webhook-configuration", "--ignore-not-found");
         kubectl.run("delete", "bgppeers,bgpadvertisements,bfdprofiles,communities", "--all", "-n", ChartCluster.SYSTEM);
-        apply(refusal.substring(refusal.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
+        apply(error.substring(error.indexOf("\n\n")).replaceAll("\nUse --debug .*", ""));
         Map<String, String> specs = new TreeMap<>();
         var objects = cluster.objects(
                 "v1beta1", "IPAddressPool", "L2Advertisement", "BGPAdvertisement", "BFDProfile", "Community");
@@ -208,7 +209,7 @@ class StrictApplyIT {
     }
 
     private static void apply(String manifest) {
-        // A Pod cannot be changed; helm deletes it before it tests again.
+        // A Pod is immutable, so delete it first, as helm test does.
         kubectl.run("delete", "pod", "metallb-test", "-n", ChartCluster.SYSTEM, "--ignore-not-found");
         kubectl.run("apply", "--validate=strict", "-n", ChartCluster.SYSTEM, "-f", Charts.file(folder, manifest));
     }

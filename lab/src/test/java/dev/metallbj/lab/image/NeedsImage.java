@@ -15,35 +15,38 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A test of the image in the lab; skipped, with the reason printed, where it is not built or runc is missing. Run by {@code make e2e} only. */
+/**
+ * Marks a test of the image, which only {@code make e2e} runs. It is skipped, with a reason, if the image or runc is
+ * missing.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("e2e")
 @ExtendWith(NeedsImage.Condition.class)
 @interface NeedsImage {
 
-    /** Looks for what is needed. */
+    /** Checks the prerequisites. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             Optional<String> missing =
-                    Requirements.check().or(Condition::noImage).or(Condition::noRunc);
+                    Requirements.check().or(Condition::checkImage).or(Condition::checkRunc);
             if (missing.isEmpty()) {
                 return ConditionEvaluationResult.enabled("the image can be started");
             }
             return ConditionEvaluationResult.disabled(missing.get());
         }
 
-        private static Optional<String> noImage() {
+        private static Optional<String> checkImage() {
             return Files.exists(ProjectFiles.image())
                     ? Optional.empty()
-                    : Optional.of("there is no " + ProjectFiles.image() + "; make image makes it");
+                    : Optional.of("there is no " + ProjectFiles.image() + "; run make image");
         }
 
-        private static Optional<String> noRunc() {
+        private static Optional<String> checkRunc() {
             return Commands.find("runc").isPresent()
                     ? Optional.empty()
-                    : Optional.of("program runc is missing; Debian: apt-get install runc");
+                    : Optional.of("the command runc is missing; Debian: apt-get install runc");
         }
     }
 }

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 
-/** What an installed chart and a cluster's own controllers would have put into the API of a lab, as far as Prometheus looks at it. */
+/** Creates the objects that Prometheus needs in a lab, in place of the chart and the Kubernetes controllers. */
 final class MonitoredCluster {
     private static final String OPERATOR = "metallb-system";
     private static final String MONITORING = "monitoring";
@@ -23,7 +23,7 @@ final class MonitoredCluster {
         this.lab = lab;
     }
 
-    /** Applies the Services for scraping, and what Prometheus may read there. */
+    /** Applies the metrics Services, and Prometheus's Role and RoleBinding. */
     void applyServices(RenderedChart chart) {
         for (String kind : new String[] {"Service", "Role", "RoleBinding"}) {
             for (JsonNode object : chart.of(kind)) {
@@ -35,15 +35,15 @@ final class MonitoredCluster {
         }
     }
 
-    /** Applies the manifest of docs/guides/monitoring.md that lets Prometheus get metrics over HTTPS. */
-    void applyDocumentedRights() throws IOException {
+    /** Applies the RBAC manifest of docs/guides/monitoring.md that lets Prometheus scrape over HTTPS. */
+    void applyDocumentedRbac() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/guides/monitoring.md"));
         int at = page.indexOf("nonResourceURLs");
         int begin = page.lastIndexOf("```yaml\n", at) + "```yaml\n".length();
         apply(page.substring(begin, page.indexOf("```", at)));
     }
 
-    /** Makes a service account in the namespace of Prometheus and returns a token of it. */
+    /** Creates a service account in Prometheus's namespace and returns a token for it. */
     String serviceAccountToken(String account) throws IOException {
         lab.apiServer().manifests().createNamespace(MONITORING);
         apply("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: %s, namespace: %s}\n"
@@ -56,8 +56,8 @@ final class MonitoredCluster {
         return RenderedChart.YAML.readTree(answer).at("/status/token").asText();
     }
 
-    /** Gives the Pod of the controller labels and annotations of the chart; the Pod is made first. */
-    void controllerPod(RenderedChart chart) {
+    /** Creates the controller's Pod with the chart's labels and annotations, and its endpoint. */
+    void createControllerPod(RenderedChart chart) {
         lab.kubernetes()
                 .pods()
                 .inNamespace(OPERATOR)
@@ -88,13 +88,13 @@ final class MonitoredCluster {
         endpoints("metallb-controller-monitor-service", AddressPlan.CONTROL_PLANE.v4(), CONTROLLER_POD);
     }
 
-    /** Gives the Pod of a speaker labels and annotations of the chart. */
+    /** Adds the chart's labels and annotations to a speaker's Pod. */
     void speakerPod(Node node, RenderedChart chart) {
         describe(node.speakerPod(), chart.one("DaemonSet", "-speaker"));
     }
 
-    /** Makes a speaker the one endpoint of the Service for scraping. */
-    void speakerEndpoint(Node node) {
+    /** Makes a speaker the only endpoint of its metrics Service. */
+    void setSpeakerEndpoint(Node node) {
         endpoints("metallb-speaker-monitor-service", node.host().addresses().v4(), node.speakerPod());
     }
 

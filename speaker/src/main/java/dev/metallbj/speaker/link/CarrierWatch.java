@@ -3,7 +3,7 @@ package dev.metallbj.speaker.link;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessages;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessageDecoder;
 import dev.metallbj.speaker.link.rtnetlink.RouteRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,12 +12,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the kernel for the carrier of the interface that has a given address. It is asked because it tells by itself only after up to a second when the
- * carrier changes often, and because its count of changes misses no loss between two looks. For one thread; a look is one request and its answer.
+ * Polls the kernel for the carrier of the interface that has a given address. Each poll is one netlink request.
+ *
+ * <p>Polling is necessary because the kernel delays notifications by up to a second when the carrier flaps, and its
+ * change counter reveals any loss between two polls. Not thread-safe.
  */
 public final class CarrierWatch implements Supplier<Optional<Carrier>> {
-    private static final Duration PATIENCE = Duration.ofMillis(100);
-    private static final int ROOM_BYTES = 32 * 1024;
+    private static final Duration RECEIVE_TIMEOUT = Duration.ofMillis(100);
+    private static final int RECEIVE_BUFFER_BYTES = 32 * 1024;
     private static final int IFF_UP = 0x1;
     private static final int IFF_LOOPBACK = 0x8;
 
@@ -27,20 +29,23 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
     private Optional<Carrier> last = Optional.empty();
     private @Nullable NetlinkSocket socket;
     private int sequence;
-    private @Nullable RouteMessage answer;
+    private @Nullable RouteMessage response;
 
     /**
-     * Makes the watch.
+     * Creates the poller.
      *
-     * @param links asked for the interface with the address
-     * @param address of the interface; none may have it yet
+     * @param links used to find the interface that has the address
+     * @param address the interface's address, which may not be assigned yet
      */
     public CarrierWatch(Supplier<Links> links, IpAddress address) {
         this.links = links;
         this.address = address;
     }
 
-    /** The carrier now; down when the interface is gone; empty as long as none was seen with the address, and for loopback. */
+    /**
+     * Returns the current carrier state, which is down if the interface was removed. Returns empty for loopback, and
+     * while no interface has the address.
+     */
     @Override
     public Optional<Carrier> get() {
         if (name.isEmpty()) {
@@ -53,13 +58,13 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
         try {
             last = read(name.get());
         } catch (IOException _) {
-            close(); // a new socket next time; what was seen last still holds
+            close(); // reopen on the next poll, and keep the last known state
         }
         return last;
     }
 
     private Optional<Carrier> read(String interfaceName) throws IOException {
-        return switch (ask(interfaceName)) {
+        return switch (requestLink(interfaceName)) {
             case LinkState state when (state.flags() & IFF_LOOPBACK) != 0 -> Optional.empty();
             case LinkState state ->
                 Optional.of(new Carrier(
@@ -67,7 +72,7 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
                         (state.flags() & IFF_UP) != 0 && state.hasCarrier(),
                         Integer.toUnsignedLong(state.carrierChanges())));
             default -> {
-                // Gone, or renamed: another interface may have the address from now on.
+                // The interface was removed or renamed, so another interface may now have the address.
                 name = Optional.empty();
                 yield Optional.of(new Carrier(
                         interfaceName, false, last.map(Carrier::changes).orElse(0L)));
@@ -75,25 +80,25 @@ public final class CarrierWatch implements Supplier<Optional<Carrier>> {
         };
     }
 
-    private RouteMessage ask(String interfaceName) throws IOException {
+    private RouteMessage requestLink(String interfaceName) throws IOException {
         NetlinkSocket open = socket;
         if (open == null) {
-            open = NetlinkSocket.open(NetlinkSocket.ANSWERS_ONLY, PATIENCE, ROOM_BYTES);
+            open = NetlinkSocket.open(NetlinkSocket.NO_GROUPS, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES);
             socket = open;
         }
-        answer = null;
+        response = null;
         if (!open.send(RouteRequest.link(++sequence, interfaceName))) {
             throw new IOException("the kernel did not accept the netlink request");
         }
-        RouteMessage present = null;
-        while (present == null) {
+        RouteMessage received = null;
+        while (received == null) {
             if (open.receive(true) <= 0) {
                 throw new IOException("the kernel did not respond to the netlink request");
             }
-            RouteMessages.read(open.received(), message -> answer = message);
-            present = answer;
+            RouteMessageDecoder.read(open.received(), message -> response = message);
+            received = response;
         }
-        return present;
+        return received;
     }
 
     private void close() {

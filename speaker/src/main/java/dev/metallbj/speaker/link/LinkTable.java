@@ -2,7 +2,7 @@ package dev.metallbj.speaker.link;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressGone;
+import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The interfaces and addresses of this node as the kernel has told them, one message after the other. Of interfaces that are excluded only the
- * addresses matter. Does no I/O; owned by one thread.
+ * Builds the node's interfaces and addresses from netlink messages. For excluded interfaces, only the addresses matter.
+ * Does no I/O and is not thread-safe.
  */
 final class LinkTable {
     private static final class Row {
@@ -35,7 +35,7 @@ final class LinkTable {
     private record Address(AddressState state, int listing) {}
 
     private final InterfaceExcludes excludes;
-    // Both by index, so that of two interfaces with one address always the same is named.
+    // Both maps are sorted by index, so that an address on two interfaces always resolves to the same one.
     private final Map<Integer, Row> links = new TreeMap<>();
     private final Map<Integer, Map<IpAddress, Address>> addresses = new TreeMap<>();
     private int listing;
@@ -45,85 +45,84 @@ final class LinkTable {
         this.excludes = excludes;
     }
 
-    /** An interface is like this now. */
+    /** Adds or updates an interface. */
     void put(LinkState state) {
         Row before = links.get(state.index());
-        // A node has hundreds of excluded interfaces; each name goes through the regular expressions once.
+        // A node has hundreds of excluded interfaces, so match each name against the expressions only once.
         boolean excluded = before != null && before.state.name().equals(state.name())
                 ? before.excluded
                 : excludes.excludes(state.name());
         Row now = new Row(state, excluded, listing);
         links.put(state.index(), now);
-        changed |= matters(before, now);
+        changed |= isRelevant(before, now);
     }
 
-    private boolean matters(@Nullable Row before, Row now) {
+    private boolean isRelevant(@Nullable Row before, Row now) {
         boolean seen = !now.excluded || before != null && !before.excluded || addresses.containsKey(now.state.index());
         return seen && (before == null || !before.state.equals(now.state));
     }
 
-    /** An interface is no more. */
+    /** Removes an interface and its addresses. */
     void removeLink(int index) {
         Row before = links.remove(index);
         boolean hadAddresses = addresses.remove(index) != null;
         changed |= hadAddresses || before != null && !before.excluded;
     }
 
-    /** An interface has an address. */
+    /** Adds or updates an address. */
     void put(AddressState state) {
         Address before = addresses
                 .computeIfAbsent(state.index(), _ -> new HashMap<>())
                 .put(state.ip(), new Address(state, listing));
-        changed |= (before == null || !before.state.equals(state)) && matters(state);
+        changed |= (before == null || !before.state.equals(state)) && isRelevant(state);
     }
 
-    /** An interface has lost an address. */
-    void remove(AddressGone gone) {
-        Map<IpAddress, Address> there = addresses.getOrDefault(gone.index(), Map.of());
-        Address before = there.get(gone.ip());
+    /** Removes an address. */
+    void remove(AddressRemoved removed) {
+        Map<IpAddress, Address> byIp = addresses.getOrDefault(removed.index(), Map.of());
+        Address before = byIp.get(removed.ip());
         if (before != null) {
-            there.remove(gone.ip());
-            if (there.isEmpty()) {
-                addresses.remove(gone.index());
+            byIp.remove(removed.ip());
+            if (byIp.isEmpty()) {
+                addresses.remove(removed.index());
             }
-            changed |= matters(before.state);
+            changed |= isRelevant(before.state);
         }
     }
 
-    // Each of a node's hundreds of veth interfaces has a link-local address, of which nobody asks.
-    private boolean matters(AddressState state) {
+    // Ignore the link-local addresses of excluded interfaces: a node has hundreds of them, and they are never used.
+    private boolean isRelevant(AddressState state) {
         Row row = links.get(state.index());
         return row == null || !row.excluded || !isLinkLocal(state.ip());
     }
 
-    /** From now on everything is told again. */
+    /** Starts a full listing. */
     void beginListing() {
         listing++;
     }
 
-    /** Everything has been told again: what was not is gone. */
+    /** Ends a full listing, and removes the entries that it did not include. */
     void endListing() {
-        List<Integer> gone = new ArrayList<>();
+        List<Integer> removed = new ArrayList<>();
         links.forEach((index, row) -> {
             if (row.listing != listing) {
-                gone.add(index);
+                removed.add(index);
             }
         });
-        gone.forEach(this::removeLink);
-        for (Map<IpAddress, Address> there : addresses.values()) {
-            changed |= there.values().removeIf(address -> address.listing != listing);
+        removed.forEach(this::removeLink);
+        for (Map<IpAddress, Address> byIp : addresses.values()) {
+            changed |= byIp.values().removeIf(address -> address.listing != listing);
         }
         addresses.values().removeIf(Map::isEmpty);
     }
 
-    /** Whether something that matters changed since the last call. */
+    /** Returns whether anything relevant changed since the last call. */
     boolean takeChanged() {
         boolean was = changed;
         changed = false;
         return was;
     }
 
-    /** What is known now. */
     NodeNetwork snapshot() {
         List<Link> all = new ArrayList<>();
         for (Row row : links.values()) {
@@ -133,18 +132,18 @@ final class LinkTable {
         }
         Map<IpAddress, String> local = new HashMap<>();
         List<LocalAddress> list = new ArrayList<>();
-        addresses.forEach((index, there) -> {
+        addresses.forEach((index, byIp) -> {
             Row row = links.get(index);
             if (row != null) {
-                collect(row.state, there, local, list);
+                collect(row.state, byIp, local, list);
             }
         });
         return new NodeNetwork(new Links(all, local), list);
     }
 
     private static void collect(
-            LinkState link, Map<IpAddress, Address> there, Map<IpAddress, String> local, List<LocalAddress> list) {
-        for (Address address : there.values()) {
+            LinkState link, Map<IpAddress, Address> byIp, Map<IpAddress, String> local, List<LocalAddress> list) {
+        for (Address address : byIp.values()) {
             AddressState state = address.state;
             if (!isLinkLocal(state.ip()) && !state.isDuplicate()) {
                 local.putIfAbsent(state.ip(), link.name());
@@ -153,7 +152,7 @@ final class LinkTable {
         }
     }
 
-    // Empty without an Ethernet-sized address.
+    // Returns empty unless the hardware address has six bytes.
     private Optional<Link> link(LinkState state) {
         return state.mac()
                 .map(mac -> new Link(
@@ -172,8 +171,9 @@ final class LinkTable {
         Set<Cidr> networks = new HashSet<>();
         for (Address address : addresses.getOrDefault(index, Map.of()).values()) {
             AddressState state = address.state;
-            boolean isAlone = state.prefixLength() >= 8 * state.ip().family().byteLength();
-            if (!isLinkLocal(state.ip()) && !state.isDuplicate() && !isAlone) {
+            boolean isHostAddress =
+                    state.prefixLength() >= 8 * state.ip().family().byteLength();
+            if (!isLinkLocal(state.ip()) && !state.isDuplicate() && !isHostAddress) {
                 networks.add(Cidr.containing(state.ip(), state.prefixLength()));
             }
         }

@@ -64,18 +64,11 @@ public record NodeRow(
 
     private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
-        Optional<SpeakerReport> report = Optional.ofNullable(snapshot.reports().get(node.name()));
+        SpeakerReport report = snapshot.report(node.name());
         Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
-                .map(pod -> new Speaker(
-                        pod.pod(),
-                        report.map(SpeakerReport::version)
-                                .filter(version -> !version.isEmpty())
-                                .orElse(pod.version()),
-                        pod.isReady()));
+                .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady()));
         List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
-        List<Problem> problems = diagnosis.problems().stream()
-                .filter(problem -> concerns(problem, node.name(), report, sessions))
-                .toList();
+        List<Problem> problems = diagnosis.problems(problem -> concerns(problem, node.name(), report, sessions));
         Condition condition = condition(diagnosis, node, addresses);
         return new NodeRow(
                 node.name(),
@@ -83,7 +76,7 @@ public record NodeRow(
                 !condition.isEligible ? "out" : addresses > 0 ? "announces" : "ready",
                 condition.text,
                 addresses,
-                snapshot.links(node.name()),
+                report.links(),
                 speaker,
                 sessions,
                 condition.status,
@@ -92,16 +85,15 @@ public record NodeRow(
     }
 
     private static boolean concerns(
-            Problem problem, String node, Optional<SpeakerReport> report, List<BgpState.Session> sessions) {
-        return problem.about().equals(ObjectName.node(node))
-                || (problem.code() == ProblemCode.SESSION_DOWN
-                        && sessions.stream()
-                                .anyMatch(session -> !session.isUp()
-                                        && session.peer().equals(problem.about().name())))
-                || (problem.about().equals(ObjectName.CLUSTER)
-                        && report.stream()
-                                .flatMap(one -> one.problems().stream())
-                                .anyMatch(reported -> problem.id().equals(reported.kind() + "/" + reported.subject())));
+            Problem problem, String node, SpeakerReport report, List<BgpState.Session> sessions) {
+        ObjectName about = problem.about();
+        if (problem.code() == ProblemCode.SESSION_DOWN) {
+            return sessions.stream().anyMatch(session -> session.isDownWith(about.name()));
+        }
+        Stream<String> reported = report.problems().stream().map(one -> one.kind() + "/" + one.subject());
+        return about.equals(ObjectName.CLUSTER)
+                ? reported.anyMatch(problem.id()::equals)
+                : about.equals(ObjectName.node(node));
     }
 
     private static Condition condition(Diagnosis diagnosis, NodeInfo node, int addresses) {
@@ -123,7 +115,7 @@ public record NodeRow(
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<List<LabelSelector>> selectors = Stream.concat(
                         snapshot.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
-                        snapshot.onDemand().bgp().advertisements().stream().map(Advertisement::nodeSelectors))
+                        snapshot.bgp().advertisements().stream().map(Advertisement::nodeSelectors))
                 .toList();
         if (!node.isReady()) {
             return new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
@@ -138,10 +130,7 @@ public record NodeRow(
         if (node.view().isExcludedByLabel() && !diagnosis.nodes().ignoresExcludeLabel()) {
             return new Condition("Excluded", false, Level.OK, "It has the label " + NodeView.EXCLUDE_LABEL + ".");
         }
-        if (!selectors.isEmpty()
-                && selectors.stream()
-                        .noneMatch(
-                                one -> LabelSelector.anyOrNone(one, node.view().labels()))) {
+        if (!selectors.isEmpty() && !node.matchesAny(selectors)) {
             return new Condition("NotSelected", false, Level.OK, "No advertisement selects it.");
         }
         return node.view().unschedulable()

@@ -47,12 +47,13 @@ public record PeerRow(
         List<SessionChange> changes = SessionChange.all(diagnosis.snapshot());
         List<PeerRow> rows = new ArrayList<>();
         diagnosis.bgp().sessionsByPeer().forEach((peer, sessions) -> {
-            List<Problem> problems = diagnosis.problemsOf(ObjectName.peer(peer));
+            List<Problem> problems =
+                    diagnosis.problems(problem -> ObjectName.peer(peer).equals(problem.about()));
             int established = (int) sessions.stream().filter(Session::isUp).count();
+            Level level = established > 0 && established == sessions.size() ? Level.OK : Level.UNKNOWN;
             rows.add(new PeerRow(
                     peer,
-                    Problem.worst(problems)
-                            .worse(established > 0 && established == sessions.size() ? Level.OK : Level.UNKNOWN),
+                    level.worse(Problem.worst(problems)),
                     sessions.isEmpty() ? "" : sessions.getFirst().router(),
                     sessions.size(),
                     established,

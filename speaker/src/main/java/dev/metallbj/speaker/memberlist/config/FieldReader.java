@@ -9,25 +9,27 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The fields of one JSON object. Names are taken in any case, as the original does; {@code null} counts as absent. A field that cannot be
- * used is said to be wrong, and its default holds.
+ * Reads the fields of a JSON object. As in MetalLB, names are case-insensitive, and {@code null} counts as absent. An
+ * invalid field is reported and keeps its default.
  */
 final class FieldReader {
     private static final ValueType<Duration> DURATION = ValueType.duration();
-    private static final Duration SHORTEST = Duration.ofMillis(1);
-    private static final Duration LONGEST = Duration.ofHours(24);
-    private static final int SHOWN = 60;
+    private static final Duration MIN_DURATION = Duration.ofMillis(1);
+    private static final Duration MAX_DURATION = Duration.ofHours(24);
+    private static final int MAX_VALUE_LENGTH = 60;
 
     private final Map<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Consumer<String> problems;
 
-    /** @param problems gets sentences that begin with the field */
+    /**
+     * @param problems receives messages that begin with the field's name
+     */
     FieldReader(JsonNode object, Consumer<String> problems) {
         object.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
         this.problems = problems;
     }
 
-    /** A time as text, from 1 ms to 24 h. */
+    /** Reads a duration string from 1 ms to 24 h. */
     Duration duration(String name, Duration fallback) {
         Optional<JsonNode> field = take(name);
         if (field.isEmpty()) {
@@ -35,28 +37,28 @@ final class FieldReader {
         }
         Optional<Duration> value = field.filter(JsonNode::isTextual).flatMap(text -> parse(text.textValue()));
         if (value.isEmpty()
-                || value.get().compareTo(SHORTEST) < 0
-                || value.get().compareTo(LONGEST) > 0) {
+                || value.get().compareTo(MIN_DURATION) < 0
+                || value.get().compareTo(MAX_DURATION) > 0) {
             String form = "a duration such as \"200ms\", \"5s\" or \"1m30s\", from \"1ms\" to \"24h\"";
-            refuse(name, field.get(), form, print(fallback));
+            reject(name, field.get(), form, print(fallback));
             return fallback;
         }
         return value.get();
     }
 
-    /** A whole number, both bounds included. */
+    /** Reads an integer within the inclusive bounds. */
     int integer(String name, int fallback, int min, int max) {
         Optional<JsonNode> field = take(name);
         if (field.isEmpty()) {
             return fallback;
         }
         JsonNode value = field.get();
-        boolean isInside = value.isIntegralNumber()
+        boolean inRange = value.isIntegralNumber()
                 && value.canConvertToInt()
                 && value.intValue() >= min
                 && value.intValue() <= max;
-        if (!isInside) {
-            refuse(name, value, "an integer from " + min + " to " + max, String.valueOf(fallback));
+        if (!inRange) {
+            reject(name, value, "an integer from " + min + " to " + max, String.valueOf(fallback));
             return fallback;
         }
         return value.intValue();
@@ -68,7 +70,7 @@ final class FieldReader {
             return fallback;
         }
         if (!field.get().isBoolean()) {
-            refuse(name, field.get(), "true or false", String.valueOf(fallback));
+            reject(name, field.get(), "true or false", String.valueOf(fallback));
             return fallback;
         }
         return field.get().booleanValue();
@@ -81,18 +83,18 @@ final class FieldReader {
         }
         Optional<Profile> value = Profile.named(field.get().asText());
         if (value.isEmpty()) {
-            refuse(name, field.get(), "one of " + Profile.names(), fallback.toString());
+            reject(name, field.get(), "one of " + Profile.names(), fallback.toString());
         }
         return value.orElse(fallback);
     }
 
-    /** Complains about all fields that nobody has asked for. */
-    void finish() {
+    /** Reports all fields that were not read as unknown. */
+    void reportUnknownFields() {
         fields.forEach((name, value) -> problems.accept(
-                shortened(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
+                truncate(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
     }
 
-    /** As the user would write it. */
+    /** Formats a duration in the syntax of the file. */
     static String print(Duration duration) {
         return DURATION.printer().apply(duration);
     }
@@ -101,20 +103,20 @@ final class FieldReader {
         return Optional.ofNullable(fields.remove(name)).filter(value -> !value.isNull());
     }
 
-    private void refuse(String name, JsonNode value, String wanted, String fallback) {
-        problems.accept(name + ": " + shortened(value.toString()) + " is not valid; it must be " + wanted
+    private void reject(String name, JsonNode value, String expected, String fallback) {
+        problems.accept(name + ": " + truncate(value.toString()) + " is not valid; it must be " + expected
                 + ". The default " + fallback + " is used");
     }
 
     private static Optional<Duration> parse(String text) {
         try {
             return Optional.of(DURATION.reader().apply(text));
-        } catch (IllegalArgumentException | ArithmeticException notOne) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty();
         }
     }
 
-    private static String shortened(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+    private static String truncate(String text) {
+        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 }

@@ -1,0 +1,247 @@
+package dev.metallbj.lab.cluster.product;
+
+import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.ClusterNode;
+import dev.metallbj.lab.cluster.ClusterRequirements;
+import dev.metallbj.lab.demo.Check;
+import dev.metallbj.lab.demo.Durations;
+import dev.metallbj.lab.demo.Interruption;
+import dev.metallbj.lab.demo.Screen;
+import dev.metallbj.lab.demo.Screen.Style;
+import dev.metallbj.lab.demo.StepFailed;
+import dev.metallbj.lab.demo.Story;
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Implements {@code make cluster}. It installs the image and chart on a real cluster, and checks what clients observe
+ * during drains, node failures and upgrades.
+ *
+ * <p>With {@code --keep}, it skips the disruptions and keeps the cluster up until Enter is pressed. The exit code is 0
+ * if all steps pass, 1 if one fails, 2 for a missing prerequisite or an invalid argument, and 130 on Ctrl-C. The
+ * cluster is always removed.
+ */
+public final class ClusterDemo {
+    private static final String KEEP = "--keep";
+    private static final int NODES = 3;
+    private static final Duration EXPECTED_STARTUP_TIME = Duration.ofSeconds(40);
+
+    private final Screen screen;
+    private final Story story;
+
+    private ClusterDemo(Screen screen) {
+        this.screen = screen;
+        this.story = new Story(screen);
+    }
+
+    /**
+     * Runs all steps and exits the JVM.
+     *
+     * @param args empty or {@code --keep}
+     */
+    public static void main(String[] args) {
+        System.exit(run(List.of(args)));
+    }
+
+    private static int run(List<String> args) {
+        Optional<String> problem = args.stream()
+                .filter(arg -> !arg.equals(KEEP))
+                .findFirst()
+                .map(arg -> "unknown argument \"" + arg + "\"; the only one is " + KEEP)
+                .or(() -> ClusterRequirements.check().map(reason -> "cannot run on this machine: " + reason));
+        if (problem.isPresent()) {
+            System.err.println("cluster: " + problem.get());
+            return 2;
+        }
+        return new ClusterDemo(Screen.onStandardOutput()).runSteps(args.contains(KEEP));
+    }
+
+    private int runSteps(boolean keep) {
+        try (var _ = Interruption.silences(screen);
+                Cluster cluster = open()) {
+            Installation installation = new Installation(cluster);
+            String ip = install(installation);
+            if (keep) {
+                keep(cluster, installation, ip);
+            } else {
+                runDisruptions(cluster, installation, ip);
+                story.step("Remove the cluster", () -> {
+                    cluster.run().close();
+                    return "everything was removed";
+                });
+            }
+            screen.print(Style.GOOD, "Done in " + Durations.seconds(story.elapsed()) + "; all steps passed.");
+            return 0;
+        } catch (StepFailed e) {
+            screen.print(Style.BAD, "A step failed. The cluster was removed.");
+            return 1;
+        }
+    }
+
+    private Cluster open() {
+        return story.step(
+                "Start a cluster: a control plane, " + NODES
+                        + " nodes with kubelet and containerd, and a client on their segment",
+                () -> {
+                    long begin = System.nanoTime();
+                    Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), story::say);
+                    Duration took = Duration.ofNanos(System.nanoTime() - begin);
+                    if (took.compareTo(EXPECTED_STARTUP_TIME) > 0) {
+                        story.say("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
+                                + " that an idle machine takes");
+                    }
+                    return cluster;
+                },
+                cluster -> NODES + " nodes Ready, images imported");
+    }
+
+    /** Installs everything, and returns the Service's IP once it is announced. */
+    private String install(Installation installation) {
+        story.step("Deploy an application on two nodes, with a LoadBalancer Service", () -> {
+            installation.applyService();
+            return "its Pods are ready, EXTERNAL-IP is pending";
+        });
+        long begin = System.nanoTime();
+        story.step("Run helm install --wait with limits of 100m CPU and 100Mi, then create a pool", () -> {
+            installation.install("-f", ProjectFiles.get(Installation.LIMITED).toString());
+            Duration ready = Duration.ofNanos(System.nanoTime() - begin);
+            installation.applyPool();
+            return "ready after " + Durations.seconds(ready) + ", pool and advertisement accepted";
+        });
+        String ip = story.step(
+                "The Service gets an address",
+                () -> {
+                    String address = installation.awaitAddress();
+                    installation.awaitAnnouncer(address);
+                    return address;
+                },
+                address -> address + " is announced " + since(begin) + " after helm install began");
+        story.step("HTTP from the client through " + ip, () -> "answered by the Pod on " + installation.get(ip));
+        return ip;
+    }
+
+    private static String since(long begin) {
+        return Durations.seconds(Duration.ofNanos(System.nanoTime() - begin));
+    }
+
+    private void runDisruptions(Cluster cluster, Installation installation, String ip) {
+        Disturbances disturbances = new Disturbances(cluster, installation, ip);
+        replaceSpeakers(cluster, installation, disturbances);
+        drain(disturbances);
+        String local = installation.applyLocalService();
+        runLosslessStep(
+                "kubectl rollout restart of the application, with externalTrafficPolicy: Local",
+                () -> new Disturbances(cluster, installation, local).restartApplication());
+        cutPower(cluster, installation, disturbances);
+        uninstall(installation, disturbances);
+        story.step("helm install again: the same address", disturbances::installAgain, ClusterDemo::describe);
+        Check.equal("the address", Optional.of(ip), installation.address());
+    }
+
+    /** Checks that IPs stay on their nodes, and connections survive, however speakers are replaced. */
+    private void replaceSpeakers(Cluster cluster, Installation installation, Disturbances disturbances) {
+        ClusterNode node = disturbances.announcer();
+        try (LongLivedClients clients = connect(cluster, installation)) {
+            runLosslessStep(
+                    "helm upgrade --wait without the limits: both components are replaced",
+                    () -> disturbances.upgrade(node));
+            runLosslessStep("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
+            runLosslessStep("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
+            runLosslessStep("Each speaker is killed", () -> disturbances.killSpeakers(node));
+            story.step("The connections", () -> {
+                Check.equal("broken connections", List.of(), clients.broken());
+                Check.that(clients.noIpMoved(), "every IP on its original node", clients.announcers());
+                return clients + "; no address has moved";
+            });
+        }
+    }
+
+    private LongLivedClients connect(Cluster cluster, Installation installation) {
+        return story.step(
+                "Connect clients through one IP on each node; each sends a request every second",
+                () -> LongLivedClients.connect(cluster, installation),
+                LongLivedClients::toString);
+    }
+
+    private void drain(Disturbances disturbances) {
+        ClusterNode node = disturbances.announcer();
+        runLosslessStep("kubectl drain " + node.name() + ", which announces", () -> disturbances.drain(node));
+        runLosslessStep("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
+        ClusterNode next = disturbances.announcer();
+        story.step("The controller moves to " + next.name() + ", which announces", () -> {
+            disturbances.moveController(next);
+            return "controller and announcing speaker on " + next.name();
+        });
+        runLosslessStep("kubectl drain " + next.name() + ", with the controller on it", () -> disturbances.drain(next));
+        runLosslessStep("kubectl uncordon " + next.name(), () -> disturbances.uncordon(next));
+    }
+
+    private void cutPower(Cluster cluster, Installation installation, Disturbances disturbances) {
+        ClusterNode node = disturbances.announcer();
+        try (LongLivedClients clients = connect(cluster, installation)) {
+            story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
+            Map<String, ClusterNode> announcers = clients.announcers();
+            // Requests may fail here, because Kubernetes routes to the node's Pods shortly before they run.
+            story.step("Restore the power", () -> disturbances.powerOn(node), ClusterDemo::describe);
+            story.step("The connections", () -> {
+                Check.equal("broken connections elsewhere", List.of(), clients.brokenOnOtherNodes(node));
+                Check.equal("the announcing nodes", announcers, clients.announcers());
+                return clients.broken().size() + " broke, all through " + node.name() + "; no address has moved back";
+            });
+        }
+    }
+
+    private void uninstall(Installation installation, Disturbances disturbances) {
+        String before = installation.describePreservedState();
+        story.step("helm uninstall", disturbances::uninstall, ClusterDemo::describe);
+        story.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
+            Check.equal("the preserved objects", before, installation.describePreservedState());
+            return before;
+        });
+    }
+
+    private void runLosslessStep(String title, Supplier<Disturbance> operation) {
+        story.step(
+                title,
+                () -> {
+                    Disturbance seen = operation.get();
+                    Check.that(seen.lostNothing(), "no failed request", seen);
+                    return seen;
+                },
+                ClusterDemo::describe);
+    }
+
+    private static String describe(Disturbance seen) {
+        return seen + "; took " + Durations.seconds(seen.took());
+    }
+
+    private void keep(Cluster cluster, Installation installation, String ip) {
+        story.remark("");
+        story.remark("The cluster stays up until you press Enter. In another terminal:");
+        story.command("export KUBECONFIG=" + cluster.apiServer().kubeconfig());
+        story.command("alias kubectl=" + cluster.kubectl().program() + " helm="
+                + installation.helm().program());
+        story.command("kubectl get pods -A -o wide; kubectl get servicel2statuses -A");
+        story.command("ip netns exec " + cluster.client().host().namespace().name() + " curl http://" + ip + "/");
+        for (ClusterNode node : cluster.nodes()) {
+            story.command("nsenter --all --target $(pgrep -P " + node.pid() + ") # into " + node.name());
+        }
+        if (!awaitEnter()) {
+            story.remark("(standard input is not a terminal; removing the cluster now)");
+        }
+    }
+
+    /** Returns false if standard input is closed. */
+    private static boolean awaitEnter() {
+        try {
+            return System.in.read() >= 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
