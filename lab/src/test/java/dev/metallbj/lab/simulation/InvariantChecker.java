@@ -29,10 +29,12 @@ final class InvariantChecker {
     private final FaultInjector faults;
     private final Limits limits;
     private final BiConsumer<Invariant, String> onViolation;
+    private final UnnoticedReconnections reconnections;
     private final AudibleOwners audibleOwners = new AudibleOwners();
     private final SortedMap<IpAddress, String> services = new TreeMap<>();
     private final Map<IpAddress, Node> originalOwners = new HashMap<>();
     private final Map<IpAddress, List<Observation.Reply>> lastReplies = new HashMap<>();
+    private long lastSeenChange = -1;
     private Map<Subject, Long> violatedSince = new HashMap<>();
     private Map<Subject, Long> stillViolated = new HashMap<>();
 
@@ -40,6 +42,7 @@ final class InvariantChecker {
         this.cluster = cluster;
         this.faults = faults;
         this.limits = limits;
+        this.reconnections = new UnnoticedReconnections(cluster);
         this.onViolation = onViolation;
     }
 
@@ -114,6 +117,10 @@ final class InvariantChecker {
     }
 
     private void sample() {
+        if (lastSeenChange != faults.lastChange()) {
+            lastSeenChange = faults.lastChange();
+            reconnections.update();
+        }
         Map<String, List<IpAddress>> changes = new TreeMap<>();
         for (IpAddress ip : services.keySet()) {
             Observation seen = observe(ip);
@@ -156,7 +163,7 @@ final class InvariantChecker {
             } else if (client.cached(ip).filter(mac -> seen.serves(mac, client)).isEmpty()) {
                 track(
                         new Subject(Invariant.CORRECT_CACHES, ip, Optional.of(client)),
-                        seen.isAnnouncedBlindlyTo(client) ? Client.EXPIRY_TIME : limits.correctCaches(),
+                        seen.isAnnouncedBlindlyTo(client, reconnections) ? Client.EXPIRY_TIME : limits.correctCaches(),
                         () -> host + " has " + ip + " at "
                                 + client.cached(ip)
                                         .map(cluster.serviceSegment()::hostOf)

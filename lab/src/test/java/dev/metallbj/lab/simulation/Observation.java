@@ -128,20 +128,22 @@ final class Observation {
     }
 
     /**
-     * Whether the client's announcer has claimed the IP, but hears no other speaker. It then cannot notice that its claims
+     * Whether the client's announcer has claimed the IP, but cannot notice that its claims
      * were lost or contradicted.
      */
-    boolean isAnnouncedBlindlyTo(Client client) {
+    boolean isAnnouncedBlindlyTo(Client client, UnnoticedReconnections reconnections) {
         return replies.stream()
                 .map(Reply::node)
                 .filter(node -> reaches(node, client))
-                .allMatch(node -> node.servicePort().hasClaimed(ip)
-                        && cluster.nodes().stream()
-                                .noneMatch(peer -> !peer.equals(node)
-                                        && peer.speaker()
-                                                .filter(SpeakerProcess::isActive)
-                                                .isPresent()
-                                        && canHear(node, peer)));
+                .allMatch(node ->
+                        node.servicePort().hasClaimed(ip) && (isAlone(node) || reconnections.isRecent(node, client)));
+    }
+
+    private boolean isAlone(Node node) {
+        return cluster.nodes().stream()
+                .noneMatch(peer -> !peer.equals(node)
+                        && peer.speaker().filter(SpeakerProcess::isActive).isPresent()
+                        && canHear(node, peer));
     }
 
     private boolean reaches(Node node, Client client) {
