@@ -2,7 +2,6 @@ package dev.metallbj.lab.simulation;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.simulation.cluster.Cluster;
-import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.time.Scheduler;
@@ -30,10 +29,12 @@ final class InvariantChecker {
     private final FaultInjector faults;
     private final Limits limits;
     private final BiConsumer<Invariant, String> onViolation;
+    private final UnnoticedReconnections reconnections;
     private final AudibleOwners audibleOwners = new AudibleOwners();
     private final SortedMap<IpAddress, String> services = new TreeMap<>();
     private final Map<IpAddress, Node> originalOwners = new HashMap<>();
     private final Map<IpAddress, List<Observation.Reply>> lastReplies = new HashMap<>();
+    private long lastSeenChange = -1;
     private Map<Subject, Long> violatedSince = new HashMap<>();
     private Map<Subject, Long> stillViolated = new HashMap<>();
 
@@ -41,6 +42,7 @@ final class InvariantChecker {
         this.cluster = cluster;
         this.faults = faults;
         this.limits = limits;
+        this.reconnections = new UnnoticedReconnections(cluster);
         this.onViolation = onViolation;
     }
 
@@ -115,10 +117,20 @@ final class InvariantChecker {
     }
 
     private void sample() {
+        if (lastSeenChange != faults.lastChange()) {
+            lastSeenChange = faults.lastChange();
+            reconnections.update();
+        }
         Map<String, List<IpAddress>> changes = new TreeMap<>();
         for (IpAddress ip : services.keySet()) {
             Observation seen = observe(ip);
-            if (!seen.replies().equals(lastReplies.put(ip, seen.replies()))) {
+            List<Observation.Reply> before = Objects.requireNonNullElse(lastReplies.put(ip, seen.replies()), List.of());
+            if (!seen.replies().equals(before)) {
+                before.stream()
+                        .map(Observation.Reply::node)
+                        .filter(node -> seen.replies().stream()
+                                .noneMatch(reply -> reply.node().equals(node)))
+                        .forEach(node -> node.servicePort().forgetClaim(ip));
                 changes.computeIfAbsent(seen.toString(), _ -> new ArrayList<>()).add(ip);
             }
             if (!isExempt()) {
@@ -151,18 +163,13 @@ final class InvariantChecker {
             } else if (client.cached(ip).filter(mac -> seen.serves(mac, client)).isEmpty()) {
                 track(
                         new Subject(Invariant.CORRECT_CACHES, ip, Optional.of(client)),
-                        cacheLimit(),
+                        seen.isAnnouncedBlindlyTo(client, reconnections) ? Client.EXPIRY_TIME : limits.correctCaches(),
                         () -> host + " has " + ip + " at "
                                 + client.cached(ip)
                                         .map(cluster.serviceSegment()::hostOf)
                                         .orElse("no MAC address") + ", but it is announced by " + seen);
             }
         }
-    }
-
-    /** On isolated ports, a speaker cannot notice that its announcements were lost or contradicted. */
-    private long cacheLimit() {
-        return cluster.layout().has(Layout.Option.ISOLATED_PORTS) ? Client.EXPIRY_TIME : limits.correctCaches();
     }
 
     private void track(Subject subject, long limit, Supplier<String> message) {
