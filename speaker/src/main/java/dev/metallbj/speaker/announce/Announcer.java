@@ -29,22 +29,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what this node announces equal to what it should announce.
+ * Reconciles what this node announces with what it should announce.
  *
- * <p>Each turn looks ({@link Observed}), hears what others claim, decides about the Services that are due ({@link Decided}), and only then publishes and
- * sends; what there is to say is said last. It works on the present state, never on the change itself, so a change told late, twice or not in order
- * does no harm. All methods belong to one thread, {@link AnnouncerLoop}'s; others read what it publishes.
+ * <p>Each loop iteration takes a snapshot ({@link Observed}), processes received claims, evaluates the queued Services
+ * ({@link Decided}), publishes the result, sends frames, and finally writes logs and Events. It works on the current
+ * state, so late, duplicate or reordered notifications are harmless. All methods run on the {@link AnnouncerLoop}
+ * thread; other threads only read what it publishes.
  */
 public final class Announcer {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
 
     private static final long AT_REST_LINE = Duration.ofMinutes(10).toNanos();
 
-    /** Lines and Events written in one turn: packets to send must not wait for them. */
+    /** Limits the log lines and Events per iteration, so that they do not delay frames. */
     private static final int LINES_PER_TURN = 16;
 
-    /** While this process is fenced it looks this often whether gossip has found out. */
-    private static final long FENCED_PAUSE = Duration.ofMillis(20).toNanos();
+    /** How often a fenced speaker checks whether gossip has confirmed its membership. */
+    private static final long FENCED_POLL_INTERVAL = Duration.ofMillis(20).toNanos();
 
     private final Surroundings around;
     private final Set<String> thisNode;
@@ -63,14 +64,14 @@ public final class Announcer {
 
     private Observed seen = Observed.NOTHING;
 
-    /** Elections may end otherwise than before. */
+    /** Whether election results may have changed. */
     private boolean nodesChanged = true;
 
     private boolean isRead;
     private boolean started;
     private boolean leaving;
 
-    /** Nothing is decided any more. */
+    /** Whether everything has been withdrawn. No Service is evaluated after that. */
     private boolean withdrawn;
 
     /** Whether all IPs should be claimed again, because a node that was out of reach may have announced them. */
@@ -82,9 +83,9 @@ public final class Announcer {
     private long nextAtRest;
 
     /**
-     * Wires it up; nothing happens before the first {@link #turn}.
+     * Creates the announcer, which does nothing until the first {@link #turn}.
      *
-     * @param published set at each turn; what the packet path answers from
+     * @param published receives, in each iteration, the announcements from which the capture threads reply
      * @param now monotonic nanoseconds
      */
     public Announcer(
@@ -121,16 +122,16 @@ public final class Announcer {
         this.nextAtRest = now + AT_REST_LINE;
     }
 
-    /** Why this speaker is not ready after the last turn; empty when it is. */
+    /** Returns why this speaker is not ready, or the empty string if it is ready. */
     public String missing() {
         return missing;
     }
 
     /**
-     * One turn.
+     * Runs one loop iteration.
      *
-     * @param now monotonic nanoseconds, never less than in the turn before
-     * @return when the next turn is due although nobody changes anything; not later than the next {@link Heartbeat}
+     * @param now monotonic nanoseconds, never less than in the previous call
+     * @return when the next iteration is due if nothing changes; no later than the next {@link Heartbeat}
      */
     public long turn(long now) {
         if (around.inbox().hasNews()) {
@@ -140,15 +141,15 @@ public final class Announcer {
         Group group = fence.turn(now);
         carrier.turn(group, now);
         if (fence.isClosed()) {
-            // Nothing is published, so what is published is too old to be answered from.
-            return now + FENCED_PAUSE;
+            // Nothing is published, so the last snapshot is too old for the capture threads to reply from.
+            return now + FENCED_POLL_INTERVAL;
         }
         if (fence.takeOpened()) {
             publisher.startAgain(fence.lastStopNanos());
             nodesChanged = true;
             stages.planner().resumed(now);
         }
-        // Asked first: what this turn looks at and tells the others must not be from before that.
+        // Checked first, so that this iteration neither uses nor gossips state from before the caches synced.
         isRead = around.cluster().isRead();
         Observed before = seen;
         seen = observe(group, now);
@@ -159,16 +160,17 @@ public final class Announcer {
         if (fence.isOpen(written)) {
             publisher.carryOut(decided, before, seen, written);
         }
-        // Otherwise others may have by now what this turn would claim. It is published, and all of it claimed, when the
-        // fence is opened.
+        // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
+        // everything when the fence opens.
         report(decided);
         return nextTurn();
     }
 
     /**
-     * From now on this speaker hands over what it has. Turns go on until {@link #isDone}.
+     * Starts to hand over all IPs. Iterations continue until {@link #isDone}.
      *
-     * @param isReplaced whether another speaker follows on this node: then its addresses stay here, if the others can see to that
+     * @param isReplaced whether another speaker will follow on this node. If so, the IPs stay here, provided that
+     *     another speaker can stand in
      */
     public void leave(boolean isReplaced) {
         leaving = true;
@@ -176,23 +178,23 @@ public final class Announcer {
         stages.planner().leave(stays);
         nodesChanged = true;
         if (stays) {
-            ownMeta.replaced(); // gossip goes on until others answer
+            ownMeta.replaced(); // Gossip continues until other nodes have taken over.
             return;
         }
         around.gossip().leave();
         if (around.gossip().group().phase() == Phase.OFF) {
-            // Nobody says that he takes over: the others learn it from the API, or never.
+            // No takeover can be observed: other speakers learn of the exit from the API, if at all.
             stages.services().withdrawAll("speakerStopping");
             withdrawn = true;
         }
     }
 
-    /** Whether everything is handed over. */
+    /** Returns whether all IPs have been handed over. */
     public boolean isDone() {
         return withdrawn || stages.table().size() == 0 && due.isEmpty();
     }
 
-    /** Withdraws everything and closes the interfaces: the last thing that is done. */
+    /** Withdraws all IPs and closes the interfaces. This must be the last call. */
     public void stop(long now) {
         stages.services().withdrawAll("speakerStopping");
         publisher.stop(seen, now);
@@ -204,7 +206,7 @@ public final class Announcer {
         filter.followPools();
         Links links = around.links().get();
         long retryAt = around.open().follow(links, now);
-        // Only what is open counts: an address that cannot be answered anywhere is not announced.
+        // Only open interfaces count: an IP is not announced if the speaker cannot reply for it anywhere.
         String closed = carrier.closedInterface();
         Map<IpFamily, List<Link>> open = new EnumMap<>(IpFamily.class);
         for (IpFamily family : IpFamily.values()) {
@@ -221,7 +223,7 @@ public final class Announcer {
         return new Observed(now, group, carrier.mayTakeOver(group), links, present, closed, retryAt);
     }
 
-    /** What is seen now and was not before. */
+    /** Applies the changes since the previous snapshot. */
     private void follow(Observed before) {
         gossipAddress.turn(seen.links(), seen.now());
         if (!seen.links().all().equals(before.links().all())) {
@@ -297,7 +299,7 @@ public final class Announcer {
         try {
             stages.services().reconcile(service, seen.now(), due::add);
         } catch (RuntimeException defect) {
-            // One Service that cannot be decided must not keep the others from it.
+            // A failure in one Service must not block the other Services.
             LOG.atError().setCause(defect).addKeyValue("service", service).log("failed to process a Service");
         }
         fence.isOpen(around.nanoTime().getAsLong());
@@ -328,7 +330,8 @@ public final class Announcer {
         boolean listens = !around.open().open(IpFamily.IPV4).isEmpty()
                 || seen.links().usable(IpFamily.IPV4).isEmpty();
         if (started && !withdrawn && listens) {
-            // After the description: by an earlier one this node ranks last, and its stand-in would take over.
+            // Gossip opens after the metadata update. With the old metadata this node would rank last, and its stand-in
+            // would take over.
             around.gossip().open();
         }
         if (!due.hasUrgent() && !stages.sender().hasFirstRounds()) {

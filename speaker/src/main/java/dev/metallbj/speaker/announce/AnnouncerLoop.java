@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that turns the {@link Announcer}: when something is in the {@link Inbox}, and when a time has come. */
+/** The thread that runs the {@link Announcer} whenever the {@link Inbox} has updates or a timer expires. */
 public final class AnnouncerLoop {
     private static final Logger LOG = LoggerFactory.getLogger(AnnouncerLoop.class);
 
@@ -24,10 +24,10 @@ public final class AnnouncerLoop {
     private volatile boolean stopping;
 
     /**
-     * Makes the loop; {@link #start} starts it.
+     * Creates the loop without starting it.
      *
-     * @param alive told of each turn
-     * @param ready holds while the announcer is ready
+     * @param alive is notified of each iteration
+     * @param ready is satisfied while the announcer is ready
      */
     public AnnouncerLoop(Announcer announcer, Inbox inbox, Health.Loop alive, Health.Condition ready) {
         this.announcer = announcer;
@@ -42,12 +42,12 @@ public final class AnnouncerLoop {
     }
 
     /**
-     * Hands over what can be handed over, withdraws the rest and ends the loop.
+     * Hands over as many IPs as possible, withdraws the rest and ends the loop.
      *
-     * @param isReplaced whether another speaker follows on this node
-     * @param handOverMillis at most this long others are waited for
-     * @param millis at most this long the caller waits
-     * @return whether that was done within the time given
+     * @param isReplaced whether another speaker will follow on this node
+     * @param handOverMillis how long to wait for other speakers to take over
+     * @param millis how long the caller waits
+     * @return whether the loop ended in time
      */
     public boolean stop(boolean isReplaced, long handOverMillis, long millis) throws InterruptedException {
         replaced = isReplaced;
@@ -57,7 +57,7 @@ public final class AnnouncerLoop {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Waits until the announcer has been ready once: what this node is to announce after its start it announces. False if not within the limit. */
+    /** Waits until the announcer has made its initial announcements. Returns false on timeout. */
     boolean awaitReady(Duration limit) throws InterruptedException {
         return started.await(limit.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -94,7 +94,7 @@ public final class AnnouncerLoop {
             report(announcer.missing());
             return due;
         } catch (RuntimeException defect) {
-            // One Service must not end the loop for all others. The pause keeps a lasting defect from eating the CPU.
+            // One failure must not end the loop. The pause keeps a persistent failure from using all the CPU.
             LOG.atError().setCause(defect).log("unexpected failure in the announcer loop");
             return System.nanoTime() + 1_000_000_000L;
         }

@@ -4,10 +4,10 @@ import dev.metallbj.speaker.announce.hold.AddressTable.Change;
 import java.util.List;
 
 /**
- * What one turn of the announcer has decided, before anybody is told. Immutable.
+ * The result of one announcer iteration, before it is published. Immutable.
  *
- * @param isAny whether a Service was due
- * @param begun monotonic nanoseconds when the first one was looked at
- * @param changes of what is answered for and claimed
+ * @param isAny whether any Service was evaluated
+ * @param begun when the first evaluation began, in monotonic nanoseconds
+ * @param changes the changes to the IPs that this node replies for and claims
  */
 record Decided(boolean isAny, long begun, List<Change> changes) {}

@@ -3,8 +3,9 @@ package dev.metallbj.speaker.announce;
 import java.time.Duration;
 
 /**
- * When the announcer takes a turn that nothing has asked for. Waits that need not end on the dot end in such a turn. Those of seconds begin with some change, so
- * at rest only those of minutes are left. Pure; for one thread; times are monotonic nanoseconds.
+ * Schedules the announcer's periodic iterations, which handle timeouts that need not be exact. Timeouts of a few
+ * seconds always start with a change, so an idle speaker has only timeouts of minutes and can wake less often. Pure and
+ * not thread-safe. Times are monotonic nanoseconds.
  */
 final class Heartbeat {
 
@@ -18,7 +19,7 @@ final class Heartbeat {
         changedAt = now;
     }
 
-    /** There was news, or something was decided. */
+    /** Records that an update arrived or a Service was evaluated. */
     void changed(long now) {
         changedAt = now;
     }

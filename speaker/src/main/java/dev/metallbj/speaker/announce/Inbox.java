@@ -18,10 +18,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the announcer's loop has to look at. Others only say that something changed, never what it became; the loop then asks for the present
- * state. So nothing needs an order, saying it twice is harmless, and the size is bounded by the number of Services.
+ * Collects notifications for the announcer's loop. Other threads report only that something changed, and the loop then
+ * reads the current state. Order therefore does not matter, duplicates are harmless, and the size is bounded by the
+ * number of Services.
  *
- * <p>All public methods are for any thread and never block.
+ * <p>All public methods are thread-safe and never block.
  */
 public final class Inbox {
     private static final int CLAIMS = 1024;
@@ -37,7 +38,7 @@ public final class Inbox {
     private volatile @Nullable Thread loop;
 
     /**
-     * A Service or its endpoints changed.
+     * Records that a Service or its endpoints changed.
      *
      * @param service namespace/name
      */
@@ -46,13 +47,13 @@ public final class Inbox {
         wake();
     }
 
-    /** A node, the configuration or the members changed: all Services have to be looked at. */
+    /** Records that a node, the configuration or the membership changed, so that all Services are evaluated. */
     public void clusterChanged() {
         cluster = true;
         wake();
     }
 
-    /** The network interfaces, or a capture, changed: nothing to remember, each turn looks at them. */
+    /** Wakes the loop after an interface or capture changed. Nothing is stored, because each iteration reads both. */
     public void wake() {
         news = true;
         Thread thread = loop;
@@ -62,9 +63,9 @@ public final class Inbox {
     }
 
     /**
-     * Somebody claims an address.
+     * Queues a received claim.
      *
-     * @return false when too many wait already
+     * @return false if the queue is full
      */
     public boolean offer(Claim claim) {
         if (claim.form().isGratuitous() && !urgent.test(claim.ip())) {
@@ -82,7 +83,7 @@ public final class Inbox {
         return taken;
     }
 
-    /** Another speaker has got a frame that this interface of this node had sent in the name of another node. */
+    /** Records that another speaker has acknowledged the anti-spoofing check sent from this MAC address. */
     public void testified(MacAddress station) {
         if (testimonies.size() < CLAIMS) {
             testimonies.add(station);
@@ -95,32 +96,32 @@ public final class Inbox {
         urgent = ips;
     }
 
-    /** The thread to wake from now on: the caller. */
+    /** Registers the calling thread as the one to wake. */
     void attach() {
         loop = Thread.currentThread();
     }
 
     /**
-     * Whether anything was said since {@link #read}. What is inside does not count: a turn that cannot use it yet, because it is fenced or the caches
-     * are not read, leaves it there, and must not be repeated at once for it.
+     * Returns whether a notification has arrived since {@link #read}. Older content does not count: an iteration leaves
+     * it queued while the speaker is fenced or the caches are not synced, and the loop must not spin on it.
      */
     public boolean hasNews() {
         return news;
     }
 
-    /** The turn begins that looks at what was said so far. */
+    /** Marks the start of an iteration, which covers all notifications so far. */
     void read() {
         news = false;
     }
 
-    /** Whether the cluster changed since the last call. */
+    /** Returns whether the cluster has changed since the last call. */
     boolean takeClusterChanged() {
         boolean changed = cluster;
         cluster = false;
         return changed;
     }
 
-    /** Moves the names of changed Services. */
+    /** Removes and passes on the names of the changed Services. */
     void drainServices(Consumer<String> target) {
         for (Iterator<String> names = services.iterator(); names.hasNext(); ) {
             target.accept(names.next());
@@ -128,7 +129,7 @@ public final class Inbox {
         }
     }
 
-    /** Moves the interfaces of {@link #testified}. */
+    /** Removes and passes on the MAC addresses recorded by {@link #testified}. */
     void drainTestimonies(Consumer<MacAddress> target) {
         for (Iterator<MacAddress> stations = testimonies.iterator(); stations.hasNext(); ) {
             target.accept(stations.next());
@@ -143,7 +144,7 @@ public final class Inbox {
         }
     }
 
-    /** Moves the other claims. */
+    /** Moves the claims that woke the loop to the target. */
     void drainClaims(Collection<Claim> target) {
         claims.drainTo(target);
     }

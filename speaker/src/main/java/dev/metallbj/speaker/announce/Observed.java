@@ -5,15 +5,15 @@ import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.link.Links;
 
 /**
- * What one turn of the announcer sees. Immutable; looked at once, so that all its steps work on the same.
+ * The inputs of one announcer iteration. They are read once, so that all steps see the same state. Immutable.
  *
- * @param now monotonic nanoseconds at its beginning
- * @param group of speakers, as gossip has it
- * @param mayTakeOver whether addresses may be taken over; if not, those held stay held
+ * @param now the start of the iteration, in monotonic nanoseconds
+ * @param group the speakers, according to gossip
+ * @param mayTakeOver whether this speaker may take over IPs; it keeps those that it has either way
  * @param links all interfaces of this node
- * @param open those on which addresses can be answered for
- * @param closedInterface one on which nothing is answered although it may be up; empty = none
- * @param retryAt when an interface that could not be opened is tried again
+ * @param open the interfaces on which the speaker can reply
+ * @param closedInterface an interface on which it must not reply even if it is up; empty if there is none
+ * @param retryAt when to retry an interface that could not be opened
  */
 record Observed(
         long now,
@@ -23,6 +23,6 @@ record Observed(
         OpenInterfaces open,
         String closedInterface,
         long retryAt) {
-    /** Before the first turn. */
+    /** The value before the first iteration. */
     static final Observed NOTHING = new Observed(0, Group.OFF, false, Links.NONE, OpenInterfaces.NONE, "", 0);
 }

@@ -11,26 +11,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Carries out what a turn has decided: publishes it for the packet path, claims it on the wire and asks there. */
+/** Applies the result of an iteration: publishes it to the capture threads, and sends claims and probes. */
 final class Publisher {
-    /** After a stop of this length others have probably taken over. */
-    private static final long LONG_STOP = Duration.ofSeconds(1).toNanos();
+    /** After a pause of this length, other speakers have probably taken over. */
+    private static final long LONG_PAUSE = Duration.ofSeconds(1).toNanos();
 
     /**
-     * What was captured during a stop is out of the capture's buffer after this. Then the time of frames is not asked any more: it is the wall clock's, which
-     * may be set back by hours.
+     * The time needed to drain the frames captured during a pause. Frame timestamps are ignored after that, because
+     * they come from the wall clock, which may be set back by hours.
      */
-    private static final long BUFFERED = Duration.ofSeconds(1).toNanos();
+    private static final long BUFFER_DRAIN_TIME = Duration.ofSeconds(1).toNanos();
 
     private final Surroundings around;
     private final Stages stages;
     private final CaptureFilter filter;
     private final AtomicReference<Announcements> published;
 
-    /** This process was stopped, and all is to be claimed again: so long, or 0. */
+    /** The length of a pause after which all IPs still have to be claimed again, or 0. */
     private long stoppedNanos;
 
-    /** Milliseconds since 1970 when that was over: frames from before are not answered. Forgotten after {@link #BUFFERED}. */
+    /** When the pause ended, in epoch milliseconds. Older frames get no reply. Reset after {@link #BUFFER_DRAIN_TIME}. */
     private long notBefore = Long.MIN_VALUE;
 
     /** The same moment in monotonic nanoseconds. */
@@ -43,18 +43,18 @@ final class Publisher {
         this.published = published;
     }
 
-    /** This process was stopped for so long, and others may have answered meanwhile. */
+    /** Records a pause of the given length, during which other speakers may have replied. */
     void startAgain(long stopped) {
         stoppedNanos = stopped;
         notBefore = around.wallMillis().getAsLong();
         startedAgain = around.nanoTime().getAsLong();
     }
 
-    /** @param now monotonic nanoseconds: what is published is that old */
+    /** @param now the timestamp of the published snapshot, in monotonic nanoseconds */
     void carryOut(Decided decided, Observed before, Observed seen, long now) {
         Announcements next = next(!decided.changes().isEmpty() || stoppedNanos > 0, seen, now);
         if (stoppedNanos > 0) {
-            // What others have is claimed before the first answer.
+            // IPs that other nodes may have taken are claimed before the first reply.
             claimAgain(seen.now());
             claim(decided.changes(), next, before, seen);
             publish(next);
@@ -65,13 +65,13 @@ final class Publisher {
         stages.questions().send(seen.now());
     }
 
-    /** Publishes what is left when this speaker ends. */
+    /** Publishes the final state when the speaker exits. */
     void stop(Observed seen, long now) {
         published.set(next(true, seen, now));
     }
 
     private Announcements next(boolean changed, Observed seen, long now) {
-        if (now - startedAgain >= BUFFERED) {
+        if (now - startedAgain >= BUFFER_DRAIN_TIME) {
             notBefore = Long.MIN_VALUE;
         }
         Validity validity = new Validity(now, notBefore, seen.closedInterface());
@@ -80,7 +80,7 @@ final class Publisher {
             return published.get().with(validity);
         }
         List<Announcement> announced = stages.table().announcements();
-        // Before the first frame asks for an answer.
+        // The filter must pass replies before the first probe is sent.
         filter.watch(announced, watched);
         around.open().joinGroups(announced);
         return Announcements.of(announced, watched, validity);
@@ -92,9 +92,9 @@ final class Publisher {
         published.set(next);
     }
 
-    // After a short stop it is unlikely that others have had what is ours, and a burst of everything would be noise.
+    // After a short pause a takeover is unlikely, so a full burst for every IP would only be noise.
     private void claimAgain(long now) {
-        if (stoppedNanos >= LONG_STOP) {
+        if (stoppedNanos >= LONG_PAUSE) {
             stages.sender().burst(now);
         } else {
             stages.sender().refresh(now);
@@ -104,7 +104,7 @@ final class Publisher {
 
     private void claim(List<Change> changes, Announcements current, Observed before, Observed seen) {
         long now = seen.now();
-        // In this order: what is new on a new interface gets one burst, not two.
+        // This order gives a new IP on a new interface one burst instead of two.
         for (Change change : changes) {
             stages.sender().addressChanged(change, now);
             stages.foreign().changed(change.ip(), change.before(), change.after(), seen.open(), now);

@@ -6,12 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The Services that have to be decided, each once, in the order in which they came. Owned by the announcer's loop thread. */
+/** A FIFO queue, without duplicates, of the Services to evaluate. Owned by the announcer's loop thread. */
 final class ServiceQueue {
-    /** Decided in one turn: at 10,000 Services packets to send must not wait for the last of them. */
+    /** Limits the evaluations per iteration, so that frames do not wait for all of 10,000 Services. */
     private static final int PER_TURN = 256;
 
-    /** Of the urgent ones fewer: on a tenth of a core the first hundred are back before the last hundred are decided. */
+    /**
+     * Urgent batches are smaller, so that with a 100m CPU limit the first IPs recover before the last are evaluated.
+     */
     private static final int URGENT_PER_TURN = 32;
 
     private final Set<String> urgent = new LinkedHashSet<>();
@@ -26,24 +28,24 @@ final class ServiceQueue {
         others.addAll(services);
     }
 
-    /** Its owner is gone: it is decided first, since everybody waits for it. */
+    /** Queues a Service ahead of the rest, because its owner is gone and clients are waiting. */
     void addUrgent(String service) {
         urgent.add(service);
     }
 
-    /** Every Service is due. */
+    /** Queues all Services. */
     void addEvery() {
         all = true;
     }
 
-    /** Whether every Service has to be named now: not before the urgent ones are decided, since naming thousands takes its time. */
+    /** Returns whether to list all Services now. Listing thousands is slow, so the urgent ones are evaluated first. */
     boolean takeEvery() {
         boolean taken = all && urgent.isEmpty();
         all &= !taken;
         return taken;
     }
 
-    /** Gives the reader as many as one turn should take. It may add others meanwhile. */
+    /** Passes one iteration's batch to the reader, which may queue more Services. */
     void take(Consumer<String> reader) {
         Set<String> due = urgent.isEmpty() ? others : urgent;
         int limit = urgent.isEmpty() ? PER_TURN : URGENT_PER_TURN;
@@ -63,7 +65,7 @@ final class ServiceQueue {
         return urgent.isEmpty() && others.isEmpty() && !all;
     }
 
-    /** How many wait, for a person. */
+    /** Describes the queue's length. */
     @Override
     public String toString() {
         return all ? "all" : String.valueOf(others.size() + urgent.size());

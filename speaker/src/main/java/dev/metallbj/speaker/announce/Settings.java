@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the announcer is told by its user.
+ * The announcer's command-line settings.
  *
- * @param node name of this node
+ * @param node this node's name
  * @param gossipAddress {@code --ml-bindaddr}; empty without gossip
  * @param ignoreExcludeLabel {@code --ignore-exclude-lb}
- * @param refresh {@code --garp-interval}; zero = off
- * @param refuseConflicts {@code --on-conflict refuse}: an address that another machine has is not announced
- * @param standIn {@code --stand-in}: how long a speaker is stood in for whose node lives; zero = not at all
- * @param newestRules number of the newest rule set that this speaker takes part in; only tests of mixed versions want another than {@link
- *     RuleNegotiation#NEWEST}
+ * @param refresh {@code --garp-interval}; zero turns it off
+ * @param refuseConflicts {@code --on-conflict refuse}: do not announce an IP that another host uses
+ * @param standIn {@code --stand-in}: how long to stand in for a speaker whose node is up; zero turns it off
+ * @param newestRules the highest rule set that this speaker supports. It is {@link RuleNegotiation#NEWEST} except in
+ *     mixed-version tests
  */
 public record Settings(
         String node,

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the announcer is made of, wired in the order in which data goes through it. */
+/** The announcer's components, in the order in which data flows through them. */
 record Stages(
         ForeignHosts foreign,
         AnnouncementPlanner planner,
@@ -38,7 +38,7 @@ record Stages(
     /** Turned off only by {@code make bench ONLY=wire-check}, which measures what probes add to a failover. */
     private static final boolean PROBING = !"false".equals(System.getProperty("metallb.wireCheck"));
 
-    /** Nothing is known, and nothing happens yet. */
+    /** Creates and connects the components, in their initial state. */
     static Stages of(
             Settings settings,
             ClusterView cluster,

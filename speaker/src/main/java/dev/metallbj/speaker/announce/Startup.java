@@ -5,21 +5,22 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * What follows a speaker's first announcements: the {@link WarmUp}, and readiness. A rolling update stops the next speaker as soon as this one is ready, and this one has to
- * stand in for it. Within a CPU quota it could not, for seconds, so there it is ready only when the work of its start is done (behaviour 8.2). For the main thread.
+ * Runs the {@link WarmUp} after a speaker's first announcements, and controls readiness. A rolling update stops the
+ * next speaker as soon as this one is ready, and this one must then stand in for it. A throttled speaker cannot do that
+ * for several seconds, so it becomes ready only after its startup work (behaviour 8.2). Used by the main thread.
  */
 public final class Startup {
-    /** Within a CPU quota, the reports about what was announced at the start take the seconds after it. */
-    private static final Duration WARM_UP_AFTER = Duration.ofSeconds(8);
+    /** Under a CPU limit, reporting the initial announcements takes several seconds. */
+    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(8);
 
     private static final Duration WARM_UP_PAUSE = Duration.ofMillis(500);
 
-    /** A speaker that is always short of CPU must not hold up an update. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
+    /** A speaker that is always throttled must not block a rolling update. */
+    private static final Duration MAX_READINESS_DELAY = Duration.ofSeconds(15);
 
     private final Health.Condition done;
 
-    /** The speaker is not ready before {@link #finish} says so. */
+    /** Keeps the speaker unready until {@link #finish} marks it ready. */
     public Startup(Health health) {
         done = health.condition("start", "not finished");
     }
@@ -27,7 +28,7 @@ public final class Startup {
     /**
      * Blocks until the warm-up is over.
      *
-     * @param mayStandIn whether there are speakers that may need this one; asked once the announcer is ready
+     * @param mayStandIn whether other speakers may need a stand-in; called once the announcer is ready
      */
     public void finish(AnnouncerLoop loop, BooleanSupplier mayStandIn) throws InterruptedException {
         Throttling throttling = new Throttling(System.nanoTime());
@@ -36,12 +37,12 @@ public final class Startup {
         }
         if (throttling.look(System.nanoTime()) && mayStandIn.getAsBoolean()) {
             done.fails("announcing, but startup is still throttled by the CPU limit");
-            long end = System.nanoTime() + LONGEST_WAIT.toNanos();
+            long end = System.nanoTime() + MAX_READINESS_DELAY.toNanos();
             WarmUp.run(() -> awaitSpareCpu(throttling, end));
             done.holds();
         } else {
             done.holds();
-            Thread.sleep(WARM_UP_AFTER);
+            Thread.sleep(WARM_UP_DELAY);
             WarmUp.run(() -> Thread.sleep(WARM_UP_PAUSE));
         }
     }

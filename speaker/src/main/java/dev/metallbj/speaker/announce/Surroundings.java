@@ -16,15 +16,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What the announcer is connected to. Each is asked at each turn that needs it.
+ * The announcer's external dependencies. Each is queried in every iteration that needs it.
  *
- * @param links the interfaces of this node
- * @param carrier of the interface that gossip uses, if it is known
- * @param neighbours the kernel's: who answers for which addresses
- * @param events where Events about Services go
- * @param announced who else is told
- * @param nanoTime monotonic nanoseconds, the clock of {@link Announcer#turn}'s argument
- * @param wallMillis milliseconds since 1970, the clock of captured frames
+ * @param links this node's interfaces
+ * @param carrier the carrier state of the gossip interface, if it is known
+ * @param neighbours the kernel's neighbor table
+ * @param events receives Events about Services
+ * @param announced is notified of the Services that this node announces
+ * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#turn}
+ * @param wallMillis epoch milliseconds, on the same clock as captured frames
  */
 public record Surroundings(
         ClusterView cluster,

@@ -3,8 +3,8 @@ package dev.metallbj.speaker.announce;
 import java.time.Duration;
 
 /**
- * Whether this process uses up its CPU quota, told by a thread that looks every {@link #INTERVAL} and comes late. That needs no access to the cgroup, whose limit may be
- * the Pod's. Pure; for one thread; times are monotonic nanoseconds.
+ * Detects CPU throttling from the delays of a thread that wakes every {@link #INTERVAL}. This needs no access to the
+ * cgroup, whose limit may be set on the Pod. Pure and not thread-safe. Times are monotonic nanoseconds.
  */
 final class Throttling {
     static final Duration INTERVAL = Duration.ofMillis(25);
@@ -24,7 +24,7 @@ final class Throttling {
         stallBefore = lastStall;
     }
 
-    /** Whether the process was stalled twice within the last second; once may be a garbage collection. */
+    /** Returns whether the process stalled twice in the last second. A single stall may be a garbage collection. */
     boolean look(long now) {
         if (now - lookedAt > LATE) {
             stallBefore = lastStall;

@@ -51,8 +51,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Takes over made-up addresses from a made-up dead node, once the program has started and without any effect. A JVM does everything slowly the first
- * time: on a tenth of a core the first real failover would take a second more than the second one.
+ * Warms up the JVM by simulating a failover after startup, without side effects. Otherwise, with a 100m CPU limit, the
+ * first real failover would take a second longer than later ones.
  */
 final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final String NODE = "warm-up-1";
@@ -66,7 +66,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final IpAddress OTHERS_ADDRESS = IpAddress.parse("198.51.100.254");
     private static final MacAddress OTHERS_MAC = MacAddress.parse("02:00:00:00:00:02");
 
-    /** First it is stood in for, then taken over. */
+    /** The simulation covers a stand-in first, and then a takeover. */
     private static final Duration STAND_IN = Duration.ofSeconds(1);
 
     private static final MemberMeta META = new MemberMeta(
@@ -114,9 +114,9 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     }
 
     /**
-     * Takes some 200 milliseconds of CPU, in portions. Any thread; nothing is shared with the program.
+     * Runs the warm-up, which takes about 200 ms of CPU time. It shares no state and may run on any thread.
      *
-     * @param pause between two portions, so that they do not take a CPU quota from what is not made up
+     * @param pause called between steps, so that the warm-up leaves CPU quota for real work
      */
     static void run(Pause pause) throws InterruptedException {
         new WarmUp().play(pause);
@@ -166,7 +166,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         stages.planner().takeSuccessions();
     }
 
-    /** Gossip begins to miss the other: it is asked, and does not answer. */
+    /** Makes the simulated peer suspect. It is probed and does not reply. */
     private void suspect(long now) {
         Peer peer = new Peer(Status.SUSPECT, Optional.of(META), now, now);
         stages.planner().follow(new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
@@ -174,7 +174,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         for (int i = 0; i < QUESTIONS; i++) {
             stages.listener().conclude(now + i * QUESTION_NANOS);
             stages.questions().send(now + i * QUESTION_NANOS);
-            // Its kernel does.
+            // Its kernel still replies.
             stages.listener()
                     .hear(
                             new Claim(OTHERS_ADDRESS, OTHERS_MAC, Claim.Form.REPLY, LINK.name()),

@@ -1,19 +1,20 @@
 /**
- * What this node announces, from the cluster's state to the frames.
+ * Announces Service IPs in layer 2 mode, from the cluster's state to the frames.
  *
- * <p>{@link dev.metallbj.speaker.announce.Announcer} is turned by one loop thread, which alone writes the state of all these packages; inputs from other
- * threads wait in the {@link dev.metallbj.speaker.announce.Inbox}; what it publishes is immutable and read through one volatile field. In each turn
- * data goes one way, and no stage knows a later one:
+ * <p>One loop thread runs the {@link dev.metallbj.speaker.announce.Announcer}, and is the only writer of the state in
+ * these packages. Inputs from other threads wait in the {@link dev.metallbj.speaker.announce.Inbox}. The output is an
+ * immutable snapshot, which other threads read through one volatile field. Data flows in one direction, and no stage
+ * depends on a later one:
  *
  * <pre>
- * decide   who announces a Service, and what this node does therefore: a plan (pure)
- * hold     what this node answers for, brought to the plans and published
- * send     what is said on the wire: claims and questions
- * listen   what is heard from it; it tells which Services are due again
+ * decide   ranks the nodes, steps the ownership state machines and returns a plan for each Service (pure)
+ * hold     applies the plans to the table of IPs that this node replies for
+ * send     sends claims and probes
+ * listen   delivers received claims and replies, and returns the Services to evaluate again
  * </pre>
  *
- * <p>{@code members} is gossip as the announcer sees it; {@code telemetry} has the log lines, Events and metrics. Must not know: pcap4j, sysfs, the
- * Kubernetes client. Source: behaviour 5, 6, 7, 9 and 10.
+ * <p>{@code members} is the announcer's view of gossip, and {@code telemetry} has the log lines, Events and metrics.
+ * These packages must not depend on pcap4j, sysfs or the Kubernetes client. See behaviour 5, 6, 7, 9 and 10.
  */
 @NullMarked
 package dev.metallbj.speaker.announce;

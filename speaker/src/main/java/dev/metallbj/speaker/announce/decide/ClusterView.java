@@ -9,15 +9,15 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * The cluster as last seen. The announcer asks by key whenever it was told of a change, so that there is no copy of everything; an answer
- * may be newer than the change it was told of, which does no harm.
+ * The cached state of the cluster. The announcer looks up objects by key after each notification, so it needs no copy
+ * of them. A result may be newer than the notification, which is harmless.
  */
 public interface ClusterView {
-    /** Whether everything has been read once. Never becomes false again. */
+    /** Returns whether the caches have synced. Once true, it stays true. */
     boolean isRead();
 
     /**
-     * What is known of a Service.
+     * Looks up a Service.
      *
      * @param service namespace/name
      */
@@ -26,17 +26,17 @@ public interface ClusterView {
     /** Calls {@code reader} with namespace/name of every Service that {@link #service} may know, in any order. */
     void forEachService(Consumer<String> reader);
 
-    /** How far the Services have been read. */
+    /** Returns the newest resourceVersions that were read for Services. */
     Revisions revisions();
 
     /**
-     * Revisions of the API server's store; 0 where they are no numbers, or nothing was read.
+     * A pair of resourceVersions. Each is 0 if it is not numeric or nothing has been read.
      *
-     * @param services of the newest Service
-     * @param homes of the newest home
+     * @param services that of the newest Service
+     * @param homes that of the newest home node decision
      */
     record Revisions(long services, long homes) {
-        /** Nothing was read. */
+        /** The value before anything has been read. */
         public static final Revisions NONE = new Revisions(0, 0);
     }
 
@@ -46,32 +46,36 @@ public interface ClusterView {
     /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
     boolean isReady(String node);
 
-    /** All nodes. */
+    /** Returns all nodes. */
     Collection<NodeView> nodes();
 
     /**
-     * Whether this speaker's Node has been Ready since the speaker started, so that its network plugin and kube-proxy are there. Never becomes false
-     * again: a node that only loses the API server, or whose kubelet is started anew, goes on as before.
+     * Returns whether this speaker's Node has been Ready since the speaker started, which shows that its network plugin
+     * and kube-proxy run. Once true, it stays true: a node keeps working if it only loses the API server or its kubelet
+     * restarts.
      */
     boolean hasBeenReady();
 
-    /** Without gossip: the nodes whose speaker answers, by what the API says; {@link Members#EVERY_NODE} when that is not known. */
+    /**
+     * Returns the nodes with a running speaker according to the API, for use without gossip. Returns
+     * {@link Members#EVERY_NODE} if they are not known.
+     */
     Members members();
 
-    /** The last good configuration. */
+    /** Returns the last valid configuration. */
     Config config();
 
-    /** Whether the pool is meant for BGP, so that nothing is amiss when no L2Advertisement covers it. */
+    /** Returns whether the pool is advertised by BGP, in which case it needs no L2Advertisement. */
     default boolean isAnnouncedOtherwise(String pool) {
         return false;
     }
 
-    /** The speaker Pods that exist, as far as they were read; empty without gossip. */
+    /** Returns the speaker Pods that have been read; empty without gossip. */
     Collection<SpeakerPod> speakerPods();
 
-    /** The answer to {@link #service}. */
+    /** The result of {@link #service}. */
     sealed interface Lookup {
-        /** It has at least one address. */
+        /** The Service has at least one IP. */
         record Present(ServiceView view) implements Lookup {}
 
         /**

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What to do about other machines that have an address of ours (behaviour 7.4): say so, and announce it all the same, or not. Owned by the
- * announcer's loop thread.
+ * Handles hosts that use one of this node's Service IPs (behaviour 7.4). It reports the conflict and decides whether
+ * the IP is still announced. Owned by the announcer's loop thread.
  */
 public final class ForeignHosts {
     private final boolean refuses;
@@ -28,13 +28,13 @@ public final class ForeignHosts {
     private final Conflicts conflicts = new Conflicts();
     private final AddressProbes probes = new AddressProbes();
 
-    /** Services that would announce an address and do not, because somebody else has it. */
+    /** The Services that do not announce an IP because another host uses it. */
     private final Map<IpAddress, Set<String>> refused = new HashMap<>();
 
     private final Set<IpAddress> toDefend = new HashSet<>();
     private final Set<String> concerned = new HashSet<>();
 
-    /** Where all that is announced has been asked for. */
+    /** The interfaces on which conflict probes have been scheduled for all announced IPs. */
     private OpenInterfaces known = OpenInterfaces.NONE;
 
     private boolean on;
@@ -55,7 +55,7 @@ public final class ForeignHosts {
         return refused.containsKey(ip) || !probes.waiting(ip).isEmpty();
     }
 
-    /** Whether this is looked at: not under classic rules. */
+    /** Turns conflict detection on or off. It is off under the classic rule set. */
     public void lookAt(boolean present) {
         if (present && !on) {
             known = OpenInterfaces.NONE;
@@ -68,10 +68,10 @@ public final class ForeignHosts {
     }
 
     /**
-     * Whether the Service may announce the address.
+     * Returns whether the Service may announce the IP.
      *
-     * @param isNew whether nobody has announced it before, as far as this node knows
-     * @param interfaces on which it would be announced, as far as they are open
+     * @param isNew whether no node has announced it before, as far as this speaker knows
+     * @param interfaces the open interfaces on which it would be announced
      */
     boolean admits(IpAddress ip, String service, boolean isNew, OpenInterfaces open, Interfaces interfaces, long now) {
         if (!refuses || !on) {
@@ -84,7 +84,7 @@ public final class ForeignHosts {
         return !isNew || probes.admits(ip, service, open.names(ip.family(), interfaces), now);
     }
 
-    /** The Service is not this node's, or not any more. */
+    /** Forgets a Service that this node does not announce. */
     void release(String service) {
         probes.release(service);
         if (!refused.isEmpty()) {
@@ -106,9 +106,9 @@ public final class ForeignHosts {
     }
 
     /**
-     * A station that is no speaker's claims an address.
+     * Records a claim from a host that is not a speaker.
      *
-     * @param holders Services that announce it
+     * @param holders the Services that announce the IP
      */
     public void claimed(Claim claim, Set<String> holders, long now) {
         Set<String> services = new HashSet<>(holders);
@@ -127,14 +127,14 @@ public final class ForeignHosts {
         }
     }
 
-    /** Addresses to be claimed once, now. */
+    /** Returns the IPs to defend now with a single claim. */
     public Set<IpAddress> takeDefences() {
         Set<IpAddress> taken = Set.copyOf(toDefend);
         toDefend.clear();
         return taken;
     }
 
-    /** An address is announced on other interfaces than before. */
+    /** Records that an IP is announced on different interfaces. */
     public void changed(IpAddress ip, Interfaces before, Interfaces after, OpenInterfaces open, long now) {
         boolean anywhere = false;
         for (Link link : open.of(ip.family())) {
@@ -153,9 +153,9 @@ public final class ForeignHosts {
     }
 
     /**
-     * Looks for interfaces that are new: what is announced there is asked for there.
+     * Schedules conflict probes for the IPs that are announced on newly opened interfaces.
      *
-     * @param announced gives the addresses that are announced on an interface
+     * @param announced returns the IPs that are announced on an interface
      */
     public void follow(OpenInterfaces open, Function<String, List<IpAddress>> announced, long now) {
         if (!on || open.equals(known)) {
@@ -169,7 +169,7 @@ public final class ForeignHosts {
         }
     }
 
-    /** Ends what time ends. */
+    /** Processes timeouts. */
     public void conclude(long now) {
         concerned.addAll(probes.conclude(now));
         for (IpAddress ip : conflicts.conclude(now)) {
@@ -179,34 +179,34 @@ public final class ForeignHosts {
         }
     }
 
-    /** Services that have to be decided again. */
+    /** Returns the Services that have to be evaluated again. */
     public Set<String> takeConcerned() {
         Set<String> taken = Set.copyOf(concerned);
         concerned.clear();
         return taken;
     }
 
-    /** Everybody is asked for the address soon. */
+    /** Schedules a broadcast probe for the IP. */
     public void ask(Target target, long now) {
         if (on) {
             conflicts.announced(target, now);
         }
     }
 
-    /** Questions to everybody that go out now. */
+    /** Returns the broadcast probes to send now. */
     public List<Question> collect(Budget budget, long now) {
         List<Question> questions = new ArrayList<>(probes.collect(budget, now));
         questions.addAll(conflicts.collect(budget, now));
         return questions;
     }
 
-    /** Adds every address that is not announced here and whose claims matter all the same. */
+    /** Adds the IPs that this node does not announce, but whose claims it must process. */
     public void watched(Set<IpAddress> out) {
         probes.watched(out);
         out.addAll(refused.keySet());
     }
 
-    /** When there is something to do next. */
+    /** Returns when this class has work next. */
     public long nextDue(long now) {
         return Math.min(probes.nextDue(now), conflicts.nextDue(now));
     }

@@ -11,28 +11,29 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Under {@code externalTrafficPolicy: Local} traffic finds an endpoint only once kube-proxy on its node knows of it, and it writes its rules at most once a second. So a node
- * with a new one counts a little later, while others can serve. Pure; owned by the announcer's loop thread.
+ * Delays new endpoints of Services with {@code externalTrafficPolicy: Local}. Traffic reaches an endpoint only after
+ * kube-proxy on its node has updated its rules, which happens at most once per second. While other nodes can serve, a
+ * node with a new endpoint therefore becomes a candidate a little later. Pure; owned by the announcer's loop thread.
  */
 final class NewEndpoints {
     static final long NEVER = Long.MAX_VALUE;
 
-    /** {@code minSyncPeriod} of kube-proxy, one second unless set, and what it does then. */
+    /** Covers kube-proxy's {@code minSyncPeriod}, one second by default, and the sync itself. */
     static final long WAIT = Duration.ofSeconds(2).toNanos();
 
     private final Map<String, Known> services = new HashMap<>();
 
-    /** When to look again, for the few whose nodes wait. */
+    /** When to evaluate each Service that has waiting nodes again. */
     private final Map<String, Long> due = new HashMap<>();
 
-    /** Of one Service. */
+    /** The endpoint state of one Service. */
     private static final class Known {
         private Set<String> ready;
 
-        /** That count. */
+        /** The nodes whose endpoints count. */
         private Set<String> serving;
 
-        /** Nodes that wait, and since when they have been ready. */
+        /** The waiting nodes, with the time at which each became ready. */
         private final Map<String, Long> since = new HashMap<>(0);
 
         Known(Endpoints first) {
@@ -51,7 +52,7 @@ final class NewEndpoints {
             Set<String> able = new HashSet<>(present.servingNodes());
             able.removeIf(node -> since.containsKey(node) && !serving.contains(node));
             if (able.isEmpty()) {
-                since.clear(); // there is nobody to wait for
+                since.clear(); // No other node can serve in the meantime.
             }
             if (since.isEmpty()) {
                 serving = present.servingNodes();
@@ -68,7 +69,7 @@ final class NewEndpoints {
         }
     }
 
-    /** The Service with the endpoints that count now. What a speaker finds when it learns of the Service counts at once. */
+    /** Returns the Service with only the endpoints that count now. Those of a newly seen Service count immediately. */
     ServiceView settled(String service, ServiceView view, long now) {
         if (view.trafficPolicy() == TrafficPolicy.CLUSTER) {
             forget(service);
@@ -84,7 +85,7 @@ final class NewEndpoints {
         return view.withEndpoints(counted);
     }
 
-    /** Names those of which a node has waited long enough: they are to be decided anew. */
+    /** Passes on the Services in which a node's delay has expired, so that they are evaluated again. */
     void tick(long now, Consumer<String> again) {
         due.forEach((service, at) -> {
             if (now >= at) {
@@ -93,12 +94,12 @@ final class NewEndpoints {
         });
     }
 
-    /** When {@link #tick} has something to do next. */
+    /** Returns when {@link #tick} has work next. */
     long nextDue() {
         return due.values().stream().mapToLong(Long::longValue).min().orElse(NEVER);
     }
 
-    /** The Service has no address any more. */
+    /** Discards a Service that no longer has an IP. */
     void forget(String service) {
         services.remove(service);
         due.remove(service);

@@ -7,15 +7,15 @@ import dev.metallbj.speaker.standin.News;
 import java.util.List;
 import java.util.Set;
 
-/** What turns up beside a decision and is worth a log line, an Event or a metric. Services are namespace/name. */
+/** An occurrence that is reported as a log line, an Event or a metric. Services are identified by namespace/name. */
 public sealed interface Notice {
-    /** The Service has another owner than before; one of both is this node. */
+    /** The Service has moved to or from this node. */
     record LeaderChanged(String service, IpAddress ip, String from, String to) implements Notice {}
 
     /**
-     * This node takes over from a dead one.
+     * This node takes over from a failed node.
      *
-     * @param silentNanos since its last sign of life
+     * @param silentNanos the time since that node was last heard
      */
     record Failover(String service, IpAddress ip, String from, long silentNanos) implements Notice {}
 
@@ -30,36 +30,36 @@ public sealed interface Notice {
      */
     record PathChanged(String interfaceName, List<String> silentNodes) implements Notice {}
 
-    /** No node announces the Service, and this speaker is the one to say so. */
+    /** No node announces the Service, and this speaker is responsible for reporting it. */
     record Unannounced(String service, IpAddress ip, String message) implements Notice {}
 
-    /** A node that gossip holds for dead answers on the wire: this one stands by instead of answering beside it. Once for each outage. */
+    /** A node that gossip considers dead still replies, so this node does not take over. Reported once per outage. */
     record SplitBrainAvoided(String service, Target target, String other) implements Notice {}
 
-    /** This node begins or ceases to answer in the name of another one, whose speaker is away. */
+    /** This node starts or stops replying on behalf of a node whose speaker is down. */
     record StandIn(News news) implements Notice {}
 
-    /** Another node, which does not announce the address, answers for it by itself. */
+    /** The kernel of another node replies for an IP that its speaker does not announce. */
     record DuplicateAnswer(String service, Claim claim, String other) implements Notice {}
 
-    /** No other node answers for the address any more, or it is not announced here. */
+    /** The duplicate replies have stopped, or this node no longer announces the IP. */
     record DuplicateOver(IpAddress ip) implements Notice {}
 
-    /** Frames in another node's name pass the switch behind the interface again, or do not: found when nobody waited for it. */
+    /** A periodic anti-spoofing check has changed whether the interface can be used for a stand-in. */
     record Passage(String interfaceName, boolean isOpen) implements Notice {}
 
     /**
-     * A machine that is no speaker claims an address. Once for each MAC and conflict.
+     * A host that is not a speaker claims an IP. Reported once per MAC address and conflict.
      *
-     * @param services those that have the address
-     * @param refused whether it is not announced while the conflict lasts
+     * @param services the Services that have the IP
+     * @param refused whether the IP stays unannounced during the conflict
      */
     record AddressConflict(Set<String> services, Claim claim, boolean refused) implements Notice {}
 
     /**
-     * That is over.
+     * An address conflict has ended.
      *
-     * @param isSolved whether the other machine is silent; otherwise the address is not announced here any more
+     * @param isSolved true if the other host is silent, false if this node no longer announces the IP
      */
     record ConflictOver(IpAddress ip, boolean isSolved) implements Notice {}
 }

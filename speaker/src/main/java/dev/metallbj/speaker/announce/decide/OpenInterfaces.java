@@ -8,28 +8,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The interfaces on which addresses can be answered for now, by the family of the address. Immutable. */
+/** The interfaces on which the speaker can currently reply, by IP family. Immutable. */
 public record OpenInterfaces(Map<IpFamily, List<Link>> byFamily) {
-    /** Before the first look. */
+    /** The value before the interfaces have been read. */
     public static final OpenInterfaces NONE = new OpenInterfaces(Map.of());
 
     public OpenInterfaces {
         byFamily = Map.copyOf(byFamily);
     }
 
-    /** Those for addresses of the family. */
+    /** Returns the interfaces that are open for the family. */
     public List<Link> of(IpFamily family) {
         return byFamily.getOrDefault(family, List.of());
     }
 
-    /** Names of all, in order. */
+    /** Returns the names of all open interfaces, in order. */
     public Set<String> names() {
         Set<String> names = new LinkedHashSet<>();
         byFamily.values().forEach(links -> links.forEach(link -> names.add(link.name())));
         return names;
     }
 
-    /** Names of those among the allowed ones. */
+    /** Returns the names of the allowed interfaces that are open for the family. */
     Set<String> names(IpFamily family, Interfaces allowed) {
         Set<String> names = new LinkedHashSet<>();
         for (Link link : of(family)) {

@@ -3,28 +3,28 @@ package dev.metallbj.speaker.announce.decide;
 /**
  * How a Service came to this node.
  *
- * @param from the owner before; empty = there was none, as far as is known here
- * @param silentNanos how long the one before had been silent; 0 when it lives
+ * @param from the previous owner; empty if none is known
+ * @param silentNanos how long the previous owner had been silent; 0 if it is alive
  */
 public record Origin(String from, Cause cause, long silentNanos) {
-    /** Nobody has owned it before, as far as this node knows. */
+    /** The Service had no previous owner, as far as this speaker knows. */
     public static final Origin NEW = new Origin("", Cause.NEW, 0);
 
-    /** It was here already, and begins anew, as after a cable was out. */
+    /** This node resumes announcing the Service, for example after a link was down. */
     static final Origin HERE = new Origin("", Cause.RULES, 0);
 
-    /** Why it came. */
+    /** The reason for the move. */
     public enum Cause {
         NEW,
-        /** The owner before is dead. */
+        /** The previous owner is dead. */
         FAILOVER,
-        /** Its speaker has left, or its node takes no Pods any more. */
+        /** The previous owner's speaker has left, or its node is cordoned. */
         DRAIN,
-        /** This node is the home, and was it before. */
+        /** The Service returns to its unchanged home node. */
         RETURN,
-        /** This node is the home since then. */
+        /** This node has been made the home node. */
         ASKED,
-        /** The election ends otherwise, for whatever reason. */
+        /** The election result has changed for another reason. */
         RULES
     }
 }

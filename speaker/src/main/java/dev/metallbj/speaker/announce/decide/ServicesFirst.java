@@ -8,28 +8,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Addresses that a Service had before they appeared at a Node: these stay the Service's (behaviour 5.8). Only who was there knows who was first, so each
- * speaker says it to the others, and a newcomer believes them. Otherwise an address is its Node's. Owned by the announcer's loop thread.
+ * Tracks the IPs that a Service had before a Node reported them. These remain the Service's (behaviour 5.8). Only a
+ * speaker that was running at the time knows the order, so speakers gossip it and new ones adopt it. Any other Node
+ * address belongs to its Node. Owned by the announcer's loop thread.
  */
 final class ServicesFirst {
     private final SharedAddresses services;
     private final Set<IpAddress> known = new HashSet<>();
 
-    /** Addresses that a Service got from a Node: they are the Node's again when it is registered anew. */
+    /** The IPs that a Node had before a Service. They are still the Node's if it registers again. */
     private final Set<IpAddress> nodesFirst = new HashSet<>();
 
     private Set<IpAddress> ofNodes = Set.of();
     private Set<Integer> heard = Set.of();
 
-    /** @param services which addresses are those of Services now */
+    /** @param services the current Service IPs */
     ServicesFirst(SharedAddresses services) {
         this.services = services;
     }
 
     /**
-     * Nodes or speakers have changed.
+     * Applies a change of the Nodes or speakers.
      *
-     * @param present the addresses that Nodes have
+     * @param present the Nodes' addresses
      */
     void follow(Set<IpAddress> present, Group group) {
         for (IpAddress ip : present) {
@@ -48,24 +49,24 @@ final class ServicesFirst {
         dropOld();
     }
 
-    /** A Service has these addresses. */
+    /** Records a Service's IPs. */
     void follow(List<IpAddress> ips) {
         for (IpAddress ip : ips) {
             if (ofNodes.contains(ip) && !known.contains(ip)) {
-                // What others say is said on: they may be gone when the next one asks.
+                // What other speakers gossip is repeated, because they may be gone when the next speaker starts.
                 Set<IpAddress> first = !heard.isEmpty() && heard.contains(digest(ip)) ? known : nodesFirst;
                 first.add(ip);
             }
         }
     }
 
-    /** Forgets those that are no more both a Service's and a Node's; returns whether there were any. */
+    /** Removes the IPs that no longer belong to both a Service and a Node. Returns whether there were any. */
     boolean dropOld() {
         nodesFirst.removeIf(ip -> !isServices(ip));
         return !known.isEmpty() && known.removeIf(ip -> !ofNodes.contains(ip) || !isServices(ip));
     }
 
-    /** What this speaker knows, to be told to the others. */
+    /** Returns the digests that this speaker gossips. */
     Set<Integer> known() {
         if (known.isEmpty()) {
             return Set.of();
@@ -75,7 +76,7 @@ final class ServicesFirst {
         return digests;
     }
 
-    /** What this speaker and the others know. */
+    /** Returns the digests known to this speaker or to any other. */
     Set<Integer> all() {
         Set<Integer> all = new HashSet<>(heard);
         all.addAll(known());

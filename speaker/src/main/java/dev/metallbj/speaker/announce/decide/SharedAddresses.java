@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which Services (namespace/name) have which address, in the order of namespace and name. Owned by the announcer's loop thread. */
+/** Indexes Services (namespace/name) by IP, sorted by namespace and then name. Owned by the announcer's loop thread. */
 final class SharedAddresses {
-    // Not the order of the whole text: a-b/x comes before a/x there.
+    // This differs from plain string order, in which a-b/x comes before a/x.
     private static final Comparator<String> ORDER =
             Comparator.comparing(SharedAddresses::namespace).thenComparing(Comparator.naturalOrder());
 
     private final Map<IpAddress, List<String>> byIp = new HashMap<>();
     private final Map<String, List<IpAddress>> ipsOf = new HashMap<>();
 
-    /** The Service has these addresses now. Returns the other Services for which that may change something. */
+    /** Sets the Service's IPs. Returns the other Services that may be affected. */
     Set<String> put(String service, List<IpAddress> ips) {
         if (ips.equals(ipsOf.get(service))) {
             return Set.of();
@@ -37,7 +37,7 @@ final class SharedAddresses {
         return affected;
     }
 
-    /** The Service has no address any more. Returns those that shared one with it. */
+    /** Removes the Service. Returns the Services that shared an IP with it. */
     Set<String> remove(String service) {
         Set<String> others = of(service);
         List<IpAddress> ips = ipsOf.remove(service);
@@ -55,7 +55,7 @@ final class SharedAddresses {
         return others;
     }
 
-    /** The other Services that share an address with this one. */
+    /** Returns the other Services that share an IP with this one. */
     Set<String> of(String service) {
         Set<String> others = new HashSet<>();
         for (IpAddress ip : ipsOf.getOrDefault(service, List.of())) {
@@ -65,7 +65,7 @@ final class SharedAddresses {
         return others;
     }
 
-    /** All Services with this address, in order. */
+    /** Returns all Services that have the IP, in order. */
     List<String> inOrder(IpAddress ip) {
         return byIp.getOrDefault(ip, List.of());
     }

@@ -1,10 +1,12 @@
 /**
- * What is decided: who announces a Service, and what this node does with its addresses therefore.
+ * Decides which IPs this node announces, with one ownership state machine per IP and interface.
  *
- * <p>Takes the cluster ({@link dev.metallbj.speaker.announce.decide.ClusterView}), the open interfaces, what gossip says and what the wire has answered
- * ({@code speaker.inquiry}); gives an {@link dev.metallbj.speaker.announce.decide.AnnouncementPlan}, and a {@link
- * dev.metallbj.speaker.announce.decide.Notice} where something is worth telling. Pure: remembers, but does nothing; time is an argument. Must not know
- * frames and logs, nor who carries out its plans. Source: behaviour 5, 6.5, 6.8 and 7.
+ * <p>The inputs are the {@link dev.metallbj.speaker.announce.decide.ClusterView}, the open interfaces, the gossip
+ * membership, received claims and probe results ({@code speaker.inquiry}). The outputs are an
+ * {@link dev.metallbj.speaker.announce.decide.AnnouncementPlan} for each Service, and a
+ * {@link dev.metallbj.speaker.announce.decide.Notice} for anything to report. The package is pure: it keeps state, but
+ * does no I/O and takes time as an argument. It must not depend on frames, logging or the code that applies its plans.
+ * See behaviour 5, 6.5, 6.8 and 7.
  */
 @NullMarked
 package dev.metallbj.speaker.announce.decide;

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who holds which address. Services may share one: it is announced as long as one of them holds it, on the interfaces of all its holders.
- * Owned by the announcer's loop thread.
+ * Tracks which Services hold each IP. A shared IP is announced as long as any Service holds it, on the interfaces of
+ * all its holders. Owned by the announcer's loop thread.
  */
 public final class AddressTable {
-    /** What one Service says of an address. */
+    /** How one Service announces an IP. */
     private record Holder(Interfaces interfaces, boolean owner, Optional<StandIn> standIn) {
         Optional<String> nodeIfOther() {
             return standIn.map(StandIn::node);
@@ -36,18 +36,19 @@ public final class AddressTable {
             this.announcement = new Announcement(ip, Interfaces.NONE, false, counters);
         }
 
-        /** Where gratuitous frames claim it. */
+        /** Returns the interfaces on which claims are sent. */
         Interfaces claimedOn() {
             return announcement.owned() ? announcement.interfaces() : Interfaces.NONE;
         }
     }
 
     /**
-     * What is answered or claimed changed.
+     * A change in how an IP is replied for or claimed.
      *
-     * @param before the interfaces on which the address was claimed in the same name
-     * @param after those on which it is claimed
-     * @param isKnown whether clients have the address so already, as while this node stands in for another: one claim is enough, for that node's speaker
+     * @param before the interfaces on which it was claimed on behalf of the same node
+     * @param after the interfaces on which it is claimed now
+     * @param isKnown whether clients already have the right MAC address, as during a stand-in. One claim is then
+     *     enough, to inform that node's speaker
      */
     public record Change(IpAddress ip, Interfaces before, Interfaces after, boolean isKnown) {}
 
@@ -58,7 +59,7 @@ public final class AddressTable {
             return new Before(entry.announcement.interfaces(), entry.claimedOn(), entry.announcement.standIn());
         }
 
-        /** What of it is the same for clients afterwards. */
+        /** Returns the interfaces on which the later state claims the IP with the same MAC address. */
         Interfaces claimedLike(Before after) {
             return standIn.equals(after.standIn) ? claimedOn : Interfaces.NONE;
         }
@@ -74,10 +75,10 @@ public final class AddressTable {
     }
 
     /**
-     * The Service announces the address on these interfaces; whatever it said of that address before is replaced.
+     * Records that the Service announces the IP on these interfaces, replacing its previous entry.
      *
      * @param claimed false while another node should take over
-     * @param standIn in whose name, if it is another node's
+     * @param standIn the node on whose behalf this one replies, if any
      */
     void hold(IpAddress ip, String service, Interfaces interfaces, boolean claimed, Optional<StandIn> standIn) {
         Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
@@ -98,13 +99,13 @@ public final class AddressTable {
         }
     }
 
-    /** The Services that answer for the address, owners or not. */
+    /** Returns the Services for which this node replies for the IP, including those that it is releasing. */
     public Set<String> holders(IpAddress ip) {
         Entry entry = entries.get(ip);
         return entry == null ? Set.of() : Set.copyOf(entry.holders.keySet());
     }
 
-    /** The Service announces the address no more; no effect if it did not. */
+    /** Removes the Service's entry for the IP, if there is one. */
     void release(IpAddress ip, String service) {
         Entry entry = entries.get(ip);
         if (entry == null || !entry.holders.containsKey(service)) {
@@ -120,7 +121,9 @@ public final class AddressTable {
         }
     }
 
-    /** What changed since the last call, seen as a whole: released and held again on the same interfaces is no change. */
+    /**
+     * Returns the net changes since the last call. An IP released and held again on the same interfaces is unchanged.
+     */
     public List<Change> takeChanges() {
         List<Change> changes = new ArrayList<>();
         before.forEach((ip, was) -> {
@@ -137,10 +140,10 @@ public final class AddressTable {
     }
 
     /**
-     * What is held is published now: from this moment on this node answers for what it took over.
+     * Records the moment of publication, from which this node replies for the IPs that it took over.
      *
      * @param nanos monotonic nanoseconds
-     * @param millis the same moment in milliseconds since 1970, the clock of captured frames
+     * @param millis the same moment in epoch milliseconds, the clock of captured frames
      */
     public void publishing(long nanos, long millis) {
         for (OwnerChange ownerChange : takenOver) {
@@ -149,7 +152,7 @@ public final class AddressTable {
         takenOver.clear();
     }
 
-    /** Every address that has a holder. */
+    /** Returns the announcement of every held IP. */
     public List<Announcement> announcements() {
         List<Announcement> all = new ArrayList<>(entries.size());
         for (Entry entry : entries.values()) {
@@ -158,18 +161,18 @@ public final class AddressTable {
         return all;
     }
 
-    /** The same as addresses. */
+    /** Returns every held IP. */
     public List<IpAddress> addresses() {
         return List.copyOf(entries.keySet());
     }
 
-    /** The address, if it has a holder. */
+    /** Returns the IP's announcement, if it is held. */
     public Optional<Announcement> announcement(IpAddress ip) {
         Entry entry = entries.get(ip);
         return entry == null ? Optional.empty() : Optional.of(entry.announcement);
     }
 
-    /** The addresses that are owned, not only answered for, on an interface. */
+    /** Returns the IPs that are claimed on the interface, which excludes those being released. */
     public List<IpAddress> ownedOn(String interfaceName) {
         List<IpAddress> owned = new ArrayList<>();
         for (Entry entry : entries.values()) {
@@ -180,14 +183,14 @@ public final class AddressTable {
         return owned;
     }
 
-    /** Number of addresses. */
+    /** Returns the number of held IPs. */
     public int size() {
         return entries.size();
     }
 
     private void update(IpAddress ip, Entry entry, Map<String, Holder> holders) {
         before.putIfAbsent(ip, Before.of(entry));
-        entry.holders = Map.copyOf(holders); // compact: nearly every address has one holder
+        entry.holders = Map.copyOf(holders); // Kept compact, because nearly every IP has one holder.
         Interfaces union = Interfaces.NONE;
         boolean owned = false;
         Optional<StandIn> standIn = Optional.empty();

@@ -7,13 +7,13 @@ import dev.metallbj.speaker.standin.StandIn;
 import java.util.Optional;
 
 /**
- * One address that this node answers for.
+ * One IP that this node replies for.
  *
- * @param interfaces on which it is answered, as far as they are open
- * @param owned false while it is handed over: still answered, not claimed any more
- * @param counters of this address, the same object as long as it is announced
- * @param ownerChange who else answers for it while it moves
- * @param standIn in whose name it is answered, if it is another node's
+ * @param interfaces the interfaces on which it replies, if they are open
+ * @param owned false during a handover, when the node still replies but no longer claims the IP
+ * @param counters the IP's counters; the same object for as long as it is announced
+ * @param ownerChange tracks which other node replies while the IP moves
+ * @param standIn the node on whose behalf this one replies, if any
  */
 public record Announcement(
         IpAddress ip,
@@ -22,17 +22,17 @@ public record Announcement(
         AddressCounters counters,
         OwnerChange ownerChange,
         Optional<StandIn> standIn) {
-    /** One that no other node has answered for. */
+    /** Creates the announcement of an IP that had no previous owner. */
     public Announcement(IpAddress ip, Interfaces interfaces, boolean owned, AddressCounters counters) {
         this(ip, interfaces, owned, counters, new OwnerChange(), Optional.empty());
     }
 
-    /** What is answered on an interface with this hardware address of its own; allocates nothing. */
+    /** Returns the MAC address to reply with, given the interface's own. Does not allocate. */
     long mac(String interfaceName, long own) {
         return standIn.isPresent() ? standIn.get().mac(interfaceName, own) : own;
     }
 
-    /** Whether a claim of another machine may be that of whoever has the address. */
+    /** Returns whether another host's claim may come from the IP's rightful owner. */
     boolean mayBeClaimed() {
         return !owned || standIn.isPresent();
     }

@@ -16,12 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/**
- * Everything this node answers for, at one turn of the announcer's loop. Immutable; asking allocates nothing.
- */
+/** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
 public final class Announcements implements AnnouncedAddresses {
-    // The answer for what is not announced, so that no look-up gives null. Its counters belong to no family and are
-    // never scraped.
+    // Returned instead of null for an IP that is not announced. Its counters are unregistered and never scraped.
     private static final Announcement NOBODY = nobody();
 
     private static final Ipv6Map<Announcement> NO_IPV6 = new Ipv6Map<>(Map.of());
@@ -29,7 +26,7 @@ public final class Announcements implements AnnouncedAddresses {
     private final Ipv4Map<Announcement> byIp;
     private final Ipv6Map<Announcement> byIpv6;
 
-    /** Addresses of others for which this node has asked: their claims matter too. */
+    /** The IPs that this node watches without announcing them. Their claims are processed too. */
     private final Asked asked;
 
     private final Validity validity;
@@ -61,22 +58,23 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /**
-     * Until when, and for which frames, a set may be used (behaviour 6.7).
+     * Limits when, and for which frames, a snapshot may be used (behaviour 6.7).
      *
-     * @param turnNanos monotonic nanoseconds of the loop's last turn: if this process was stopped since ({@link Stops}), nothing is answered from the set
-     * @param notBefore milliseconds since 1970: frames captured before this moment are not answered, since this process was stopped then;
-     *     {@link Long#MIN_VALUE} = it never was
-     * @param closedInterface name of an interface on which nothing is answered although it may be up; empty = none
+     * @param turnNanos the loop's last iteration, in monotonic nanoseconds. If the process has been paused since
+     *     ({@link Stops}), the snapshot is not used for replies
+     * @param notBefore the end of the last pause in epoch milliseconds, or {@link Long#MIN_VALUE}. Frames captured
+     *     before it get no reply
+     * @param closedInterface an interface on which the speaker must not reply even if it is up; empty if there is none
      */
     public record Validity(long turnNanos, long notBefore, String closedInterface) {
-        /** At this turn, without restriction. */
+        /** Returns an unrestricted validity that starts at the given iteration. */
         public static Validity at(long turnNanos) {
             return new Validity(turnNanos, Long.MIN_VALUE, "");
         }
     }
 
     /**
-     * Nothing announced.
+     * Returns an empty snapshot.
      *
      * @param turnNanos as in {@link #turnNanos}
      */
@@ -85,25 +83,25 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /**
-     * These, without restriction and for ever: for those that have captures and no loop, as measurements.
+     * Returns a snapshot that never expires, for callers such as benchmarks that have captures but no loop.
      *
-     * @param announced each address once
+     * @param announced the announcements, one per IP
      * @param turnNanos as in {@link #turnNanos}
      */
     public static Announcements of(Collection<Announcement> announced, long turnNanos) {
         return of(announced, Validity.at(turnNanos));
     }
 
-    /** These, each address once. */
+    /** Returns a snapshot of the announcements, which must have distinct IPs. */
     public static Announcements of(Collection<Announcement> announced, Validity validity) {
         return of(announced, Set.of(), validity);
     }
 
     /**
-     * These, and claims of others.
+     * Returns a snapshot that also watches other IPs for claims.
      *
-     * @param announced each address once
-     * @param asked addresses that are watched and not answered
+     * @param announced the announcements, one per IP
+     * @param asked the IPs to watch without replying for them
      */
     public static Announcements of(Collection<Announcement> announced, Set<IpAddress> asked, Validity validity) {
         Map<Integer, Announcement> v4 = HashMap.newHashMap(announced.size());
@@ -118,27 +116,27 @@ public final class Announcements implements AnnouncedAddresses {
                 new Ipv4Map<>(v4), v6.isEmpty() ? NO_IPV6 : new Ipv6Map<>(v6), Asked.of(asked), validity);
     }
 
-    /** The same set, valid from a later turn on; shares everything but that. */
+    /** Returns a snapshot with the same content and a later validity. */
     public Announcements with(Validity later) {
         return new Announcements(byIp, byIpv6, asked, later);
     }
 
-    /** Monotonic nanoseconds of the loop's last turn. */
+    /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */
     public long turnNanos() {
         return validity.turnNanos;
     }
 
-    /** Whether a frame captured then, in milliseconds since 1970, may be answered. */
+    /** Returns whether a frame captured at this time, in epoch milliseconds, may get a reply. */
     public boolean mayAnswerFrameOf(long capturedMillis) {
         return capturedMillis >= validity.notBefore;
     }
 
-    /** Whether {@link #mayAnswerFrameOf} can be false at all: asking the time of a frame costs more than this. */
+    /** Returns whether {@link #mayAnswerFrameOf} can be false. This is cheaper than reading a frame's timestamp. */
     public boolean asksForFrameTime() {
         return validity.notBefore != Long.MIN_VALUE;
     }
 
-    /** Number of addresses. */
+    /** Returns the number of announced IPs. */
     public int size() {
         return byIp.size() + byIpv6.size();
     }
@@ -163,17 +161,17 @@ public final class Announcements implements AnnouncedAddresses {
         return byIpv6.getOrDefault(high, low, NOBODY).mac(interfaceName, own);
     }
 
-    /** As above, for an address of either family. */
+    /** Returns the MAC address to reply with, for an IP of either family. */
     public long mac(IpAddress ip, String interfaceName, long own) {
         return find(ip).mac(interfaceName, own);
     }
 
-    /** Where the address of either family is announced. */
+    /** Returns where an IP of either family is announced. */
     public Presence presence(IpAddress ip, String interfaceName) {
         return presence(find(ip), interfaceName);
     }
 
-    @SuppressWarnings("ReferenceEquality") // NOBODY is one object and stands for nothing else
+    @SuppressWarnings("ReferenceEquality") // NOBODY is a unique sentinel, so identity comparison is correct.
     private Presence presence(Announcement found, String interfaceName) {
         if (found == NOBODY) {
             return Presence.NOWHERE;
@@ -182,7 +180,7 @@ public final class Announcements implements AnnouncedAddresses {
         return here ? Presence.HERE : Presence.ELSEWHERE;
     }
 
-    /** Announced addresses are watched, since who else claims one matters, and those that others are asked for. */
+    /** Returns whether claims for the IP matter, because it is announced or being probed. */
     @Override
     public boolean watches(int ip) {
         return byIp.contains(ip) || asked.v4.contains(ip);
@@ -193,29 +191,29 @@ public final class Announcements implements AnnouncedAddresses {
         return byIpv6.contains(high, low) || asked.v6.contains(high, low);
     }
 
-    /** As above, for an address of either family. */
+    /** Returns whether claims matter for an IP of either family. */
     public boolean watches(IpAddress ip) {
         return ip.isV4() ? watches(ip.v4Bits()) : watches(ip.high(), ip.low());
     }
 
-    /** The counters of an announced IPv4 address; for another one, counters that nobody sees. */
+    /** Returns the counters of an IPv4 address. They are unregistered if it is not announced. */
     public AddressCounters counters(int ip) {
         return byIp.getOrDefault(ip, NOBODY).counters();
     }
 
-    /** The counters of an announced IPv6 address; for another one, counters that nobody sees. */
+    /** Returns the counters of an IPv6 address. They are unregistered if it is not announced. */
     public AddressCounters counters(long high, long low) {
         return byIpv6.getOrDefault(high, low, NOBODY).counters();
     }
 
-    /** The counters of an announced address of either family; for another one, counters that nobody sees. */
+    /** Returns the counters of an IP of either family. They are unregistered if it is not announced. */
     public AddressCounters counters(IpAddress ip) {
         return find(ip).counters();
     }
 
     /**
-     * Another machine claims the address unasked. If it is on its way to another node, it is not answered any more from now on; whether that was the right one the
-     * announcer's next turn decides.
+     * Records another host's unsolicited claim. If the IP is being handed over, replies stop immediately, and the
+     * announcer's next iteration checks whether the claim came from the right node.
      *
      * @param now monotonic nanoseconds
      */
@@ -227,16 +225,17 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /**
-     * Whether another live node answers a question for the IPv4 address: the owner before this one, at the time when the frame was captured, or the next one, which has claimed it.
+     * Returns whether another live node replies to a request for the IPv4 address: either the previous owner, at the
+     * time of capture, or the next owner, which has claimed it.
      *
      * @param now monotonic nanoseconds
-     * @param capturedMillis when the frame was captured, in milliseconds since 1970
+     * @param capturedMillis when the frame was captured, in epoch milliseconds
      */
     public boolean isOfAnother(int ip, long now, LongSupplier capturedMillis) {
         return isOfAnother(byIp.getOrDefault(ip, NOBODY), now, capturedMillis);
     }
 
-    /** As above, for an IPv6 address. */
+    /** Returns whether another live node replies to a solicitation for the IPv6 address. */
     public boolean isOfAnother(long high, long low, long now, LongSupplier capturedMillis) {
         return isOfAnother(byIpv6.getOrDefault(high, low, NOBODY), now, capturedMillis);
     }

@@ -9,26 +9,27 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The Services that are announced here although their home is elsewhere, or nowhere. After a while the controller is told, which makes this node their home (behaviour
- * 5.9); on the way from one node to the next they are not worth a word. Pure; owned by the announcer's loop thread.
+ * Tracks the Services that this node announces without being their home node. After a delay they are reported to the
+ * controller, which makes this node their home (behaviour 5.9). The delay filters out Services that are only passing
+ * through. Pure; owned by the announcer's loop thread.
  */
 final class AwayFromHome {
     static final long NEVER = Long.MAX_VALUE;
 
     private static final long WHILE = Duration.ofSeconds(10).toNanos();
 
-    /** Since when, the longest first. */
+    /** When each Service arrived, oldest first. */
     private final Map<String, Long> waiting = new LinkedHashMap<>();
 
     private final Set<String> told = new HashSet<>();
     private final BiConsumer<String, Boolean> listener;
 
-    /** @param listener gets each Service that has been away for a while, and again when it is so no more */
+    /** @param listener is notified when a Service has been away from home for the delay, and when that ends */
     AwayFromHome(BiConsumer<String, Boolean> listener) {
         this.listener = listener;
     }
 
-    /** How the Service is now. */
+    /** Records whether the Service is away from its home node. */
     void look(String service, boolean isAway, long now) {
         if (!isAway) {
             end(service);
@@ -37,7 +38,7 @@ final class AwayFromHome {
         }
     }
 
-    /** It is at home, or announced elsewhere. */
+    /** Records that the Service is at home, or is announced by another node. */
     void end(String service) {
         waiting.remove(service);
         if (told.remove(service)) {
@@ -45,7 +46,7 @@ final class AwayFromHome {
         }
     }
 
-    /** Tells of those whose time has come. */
+    /** Reports the Services whose delay has expired. */
     void tick(long now) {
         for (Iterator<Map.Entry<String, Long>> all = waiting.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<String, Long> longest = all.next();
@@ -58,7 +59,7 @@ final class AwayFromHome {
         }
     }
 
-    /** When {@link #tick} has something to do next. */
+    /** Returns when {@link #tick} has work next. */
     long nextDue() {
         return waiting.isEmpty() ? NEVER : waiting.values().iterator().next() + WHILE;
     }

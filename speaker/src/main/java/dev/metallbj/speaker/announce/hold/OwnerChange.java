@@ -3,15 +3,19 @@ package dev.metallbj.speaker.announce.hold;
 import java.util.function.LongSupplier;
 
 /**
- * What the capture threads know of an address that moves between live nodes, so that of two owners only one answers a question: within a CPU quota the announcer's loop
- * may stand still for a tenth of a second between two steps of a move, and the questions of that time wait in the capture's buffer. Written by any thread.
+ * Lets the capture threads ensure that only one node replies to a request while an IP moves between live nodes. Under a
+ * CPU limit, the speaker can stall for 100 ms between two steps of a move, and requests wait in the capture buffer
+ * meanwhile. Thread-safe.
  */
 final class OwnerChange {
-    /** A question can wait in the buffer as long as a process is held back; after this the wall clock is not asked any more, since it may be set. */
+    /**
+     * The longest that a request waits in the buffer of a throttled process. Wall clock timestamps are ignored after
+     * that, because the clock may be adjusted.
+     */
     private static final long WAIT_NANOS = 1_000_000_000L;
 
     private volatile boolean fromAnother;
-    // Written before fromAnother is.
+    // Written before {@code fromAnother}.
     private long sinceNanos;
     private long sinceMillis;
 
@@ -19,10 +23,10 @@ final class OwnerChange {
     private volatile long claimedAt;
 
     /**
-     * A live node has answered for the address until now. To be said just before it is published that this one does.
+     * Records that a live node has replied for the IP until now. Call it just before the takeover is published.
      *
      * @param nanos monotonic nanoseconds
-     * @param millis the same moment in milliseconds since 1970, the clock of captured frames
+     * @param millis the same moment in epoch milliseconds, the clock of captured frames
      */
     void takenOver(long nanos, long millis) {
         sinceNanos = nanos;
@@ -30,20 +34,21 @@ final class OwnerChange {
         fromAnother = true;
     }
 
-    /** Another machine claims the address unasked; {@code now} in monotonic nanoseconds. */
+    /** Records another host's unsolicited claim at {@code now}, in monotonic nanoseconds. */
     void claimed(long now) {
         claimedAt = now;
         claimed = true;
     }
 
     /**
-     * Whether it was claimed after the announcer's last turn, which does not know it yet. A claim that comes in the middle of a turn counts as known, and waits for the next one.
+     * Returns whether the IP was claimed after the announcer's last iteration, which therefore missed it. A claim that
+     * arrives during an iteration counts as known, and is processed in the next one.
      */
     boolean isClaimedAfter(long turnNanos) {
         return claimed && claimedAt - turnNanos > 0;
     }
 
-    /** Whether the owner before has answered a frame that was captured then, in milliseconds since 1970. */
+    /** Returns whether the previous owner replied to a frame captured at the given time, in epoch milliseconds. */
     boolean wasOfAnother(long now, LongSupplier capturedMillis) {
         return fromAnother && now - sinceNanos < WAIT_NANOS && capturedMillis.getAsLong() < sinceMillis;
     }

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which frames reach this program: those about addresses of all pools, and about announced ones whose pool is gone. What answers our own questions
- * passes as soon as there is one of the family. Owned by the announcer's loop thread.
+ * Selects the frames that the speaker captures: those about IPs in any pool, and about announced IPs whose pool was
+ * deleted. Replies to the speaker's own probes pass as soon as the filter has any IP of their family. Owned by the
+ * announcer's loop thread.
  */
 public final class CaptureFilter {
     private final ClusterView cluster;
@@ -28,26 +29,28 @@ public final class CaptureFilter {
     private Set<IpAddress> asked = Set.of();
     private boolean hasIpv6;
 
-    /** @param table what is announced */
+    /** @param table the announced IPs */
     public CaptureFilter(ClusterView cluster, OpenLinks open, AddressTable table) {
         this.cluster = cluster;
         this.open = open;
         this.table = table;
     }
 
-    /** Looks whether the pools have changed. To be called before anything is decided: an interface that IPv6 needs is open by then. */
+    /**
+     * Applies changes to the pools. Call it before evaluating Services, so that interfaces are open for IPv6 in time.
+     */
     public void followPools() {
         if (!cluster.config().equals(config)) {
             watch(table.announcements(), asked);
         }
     }
 
-    /** Whether these are the addresses that others are asked for. */
+    /** Returns whether the filter already watches exactly these probed IPs. */
     public boolean watches(Set<IpAddress> present) {
         return asked.equals(present);
     }
 
-    /** From now on. */
+    /** Updates the filter for the announced and the probed IPs. */
     public void watch(List<Announcement> announced, Set<IpAddress> present) {
         config = cluster.config();
         asked = present;
@@ -59,12 +62,12 @@ public final class CaptureFilter {
         open.watch(blocks);
     }
 
-    /** Whether any of them is an IPv6 address. */
+    /** Returns whether any watched address is an IPv6 address. */
     public boolean needsIpv6() {
         return hasIpv6;
     }
 
-    /** In a fixed order, so that equal input gives equal lists. */
+    /** Returns the CIDR blocks in a fixed order, so that equal input gives equal lists. */
     public static List<Cidr> blocks(Config config, List<Announcement> announced, Set<IpAddress> asked) {
         List<Cidr> blocks = new ArrayList<>();
         for (Pool pool : config.pools()) {

@@ -10,14 +10,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Addresses announced here for which the kernels of other nodes answer too. Nobody hears that it is over, so it is asked for while it lasts. Owned by the announcer's loop thread. */
+/**
+ * Tracks announced IPs for which another node's kernel also replies. No frame signals the end of that condition, so the
+ * IP is probed while it lasts. Owned by the announcer's loop thread.
+ */
 final class Duplicates {
     static final long NEVER = Long.MAX_VALUE;
 
     private static final long AGAIN = Duration.ofSeconds(60).toNanos();
 
-    /** Two questions without an answer. */
-    private static final long OVER = Duration.ofSeconds(150).toNanos();
+    /** Covers two unanswered probes. */
+    private static final long EXPIRY_TIMEOUT = Duration.ofSeconds(150).toNanos();
 
     private static final int MOST = 1024;
 
@@ -34,9 +37,9 @@ final class Duplicates {
     private final Map<IpAddress, Map<String, Heard>> present = new LinkedHashMap<>();
 
     /**
-     * The kernel of a node answers for an address that is announced here.
+     * Records that a node's kernel replied for an IP that this node announces.
      *
-     * @return whether that is news; false also when there are too many to be remembered
+     * @return true for a new duplicate; false if it is known or the table is full
      */
     boolean heard(Claim claim, String other, long now) {
         if (!present.containsKey(claim.ip()) && present.size() == MOST) {
@@ -55,11 +58,11 @@ final class Duplicates {
     }
 
     /**
-     * Ends what was not heard again.
+     * Expires the duplicates that have not been heard again.
      *
-     * @param isOurs whether the address is still announced here
-     * @param ask gets what is to be asked for now
-     * @param over gets the addresses for which no other node answers any more
+     * @param isOurs whether this node still announces the IP
+     * @param ask receives the targets to probe now
+     * @param over receives the IPs for which no other node replies any longer
      */
     void conclude(long now, Predicate<IpAddress> isOurs, Consumer<Target> ask, Consumer<IpAddress> over) {
         for (Iterator<Map.Entry<IpAddress, Map<String, Heard>>> all =
@@ -67,7 +70,7 @@ final class Duplicates {
                 all.hasNext(); ) {
             Map.Entry<IpAddress, Map<String, Heard>> one = all.next();
             Map<String, Heard> nodes = one.getValue();
-            nodes.values().removeIf(heard -> now - heard.at >= OVER);
+            nodes.values().removeIf(heard -> now - heard.at >= EXPIRY_TIMEOUT);
             if (nodes.isEmpty() || !isOurs.test(one.getKey())) {
                 all.remove();
                 over.accept(one.getKey());
@@ -82,12 +85,12 @@ final class Duplicates {
         }
     }
 
-    /** When {@link #conclude} has something to do next. */
+    /** Returns when {@link #conclude} has work next. */
     long nextDue() {
         long next = NEVER;
         for (Map<String, Heard> nodes : present.values()) {
             for (Heard heard : nodes.values()) {
-                next = Math.min(next, Math.min(heard.askAt, heard.at + OVER));
+                next = Math.min(next, Math.min(heard.askAt, heard.at + EXPIRY_TIMEOUT));
             }
         }
         return next;

@@ -1,7 +1,9 @@
 /**
- * What is heard from the wire: claims of other speakers and of foreign machines, told to those whom they concern.
+ * Receives claims and replies from other speakers and foreign hosts, and delivers them to the ownership state machines
+ * and to conflict detection.
  *
- * <p>The last stage of a turn's data: it knows the others, and what it changes counts in the next decisions. Source: behaviour 7.
+ * <p>This is the last stage of the data flow. It may depend on the other stages, and its changes take effect in the
+ * next evaluations. See behaviour 7.
  */
 @NullMarked
 package dev.metallbj.speaker.announce.listen;

@@ -5,8 +5,8 @@ import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.Stops;
 
 /**
- * Silences this speaker after its process was stopped ({@link Stops}), until it is clear what has become of its addresses (behaviour 6.7). Owned by the
- * announcer's loop thread.
+ * Silences this speaker after a process pause ({@link Stops}) until it has rechecked its membership, because other
+ * nodes may have taken over its IPs (behaviour 6.7). Owned by the announcer's loop thread.
  */
 public final class Fence {
     private final Gossip gossip;
@@ -22,7 +22,7 @@ public final class Fence {
         this.lastSeenRunning = now;
     }
 
-    /** To be called at the beginning of each turn. Returns the group of this turn. */
+    /** Returns the group to use in this iteration. Call it at the start of each iteration. */
     public Group turn(long now) {
         isOpen(now);
         Group group = gossip.group();
@@ -34,9 +34,10 @@ public final class Fence {
     }
 
     /**
-     * The loop runs, now. To be said often, in the middle of long work too: what lies between two of these may have been a stop.
+     * Records that the loop is running. Call it often, also during long work, because a gap between two calls can count
+     * as a pause.
      *
-     * @return whether this speaker may answer and claim
+     * @return whether this speaker may reply and send claims
      */
     public boolean isOpen(long now) {
         Stops stops = gossip.stops();
@@ -56,14 +57,14 @@ public final class Fence {
         return closed;
     }
 
-    /** Whether it was opened again since the last call. */
+    /** Returns whether the fence has reopened since the last call. */
     public boolean takeOpened() {
         boolean opened = wasClosed;
         wasClosed = false;
         return opened;
     }
 
-    /** How long the last stop was. */
+    /** Returns the length of the last pause. */
     public long lastStopNanos() {
         return lastStop;
     }

@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Notices that the node has lost the address at which its speaker gossips, as when DHCP gives it another one: from then on no speaker reaches this one. Owned
- * by the announcer's loop thread.
+ * Detects that the node has lost its gossip address, for example because DHCP assigned another one. No other speaker
+ * can reach this one after that. Owned by the announcer's loop thread.
  */
 public final class GossipAddress {
-    /** An address may go for a moment and come back: a lease that is renewed late, an interface that is set up anew. */
-    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    /** An address can disappear briefly, when a DHCP lease is renewed late or an interface is reconfigured. */
+    private static final long GRACE_PERIOD = Duration.ofSeconds(5).toNanos();
 
     private static final long AGAIN = Duration.ofMinutes(10).toNanos();
 
@@ -22,7 +22,7 @@ public final class GossipAddress {
     private boolean isGone;
     private boolean isSaid;
 
-    /** Since when it is gone, or when that is to be said again. */
+    /** When the address disappeared, or when to report that again. */
     private long since;
 
     /** @param address {@code --ml-bindaddr}; empty without gossip */
@@ -31,7 +31,7 @@ public final class GossipAddress {
         this.log = log;
     }
 
-    /** To be called at each turn. An address that was never there is gossip's to complain of. */
+    /** Checks the address in each iteration. Gossip itself reports an address that never existed. */
     public void turn(Links links, long now) {
         if (address.isEmpty()) {
             return;
@@ -46,7 +46,7 @@ public final class GossipAddress {
         } else if (wasThere && !isGone) {
             isGone = true;
             since = now;
-        } else if (isGone && now - since >= (isSaid ? AGAIN : PATIENCE)) {
+        } else if (isGone && now - since >= (isSaid ? AGAIN : GRACE_PERIOD)) {
             isSaid = true;
             since = now;
             log.gossipAddressGone(address.get());

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Sees the gossip interface lose its carrier: from then until this speaker has joined again, what was announced there may be another's (behaviour
- * 6.6). Owned by the announcer's loop thread.
+ * Detects carrier loss on the gossip interface. Until this speaker has rejoined, other nodes may own the IPs that it
+ * announced there (behaviour 6.6). Owned by the announcer's loop thread.
  */
 public final class GossipCarrier {
     private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
@@ -23,13 +23,13 @@ public final class GossipCarrier {
     private boolean joinAwaited;
     private long joinAwaitedSince;
 
-    /** @param carrier of the interface that gossip uses, if it is known */
+    /** @param carrier the carrier state of the gossip interface, if it is known */
     public GossipCarrier(Gossip gossip, Supplier<Optional<Carrier>> carrier) {
         this.gossip = gossip;
         this.carrier = carrier;
     }
 
-    /** To be called at the beginning of each turn. */
+    /** Checks the carrier. Call it at the start of each iteration. */
     public void turn(Group group, long now) {
         if (now - nextLook >= 0 && group.phase() != Phase.OFF) {
             nextLook = now + LOOK_NANOS;
@@ -45,7 +45,7 @@ public final class GossipCarrier {
         return group.phase() == Phase.OFF || group.phase() != Phase.STARTING && !joinAwaited;
     }
 
-    /** The interface, while nothing may be answered there; empty = none. */
+    /** Returns the gossip interface while the speaker must not reply on it, otherwise the empty string. */
     public String closedInterface() {
         return cut || joinAwaited ? seen.map(Carrier::interfaceName).orElse("") : "";
     }

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What it means for the announcer that gossip has published another group. */
+/** Compares two gossip membership snapshots for the announcer. */
 public record GroupChange(Group before, Group after) {
     /**
-     * The nodes that have died, left, or say that they can announce other addresses than before: what was theirs somebody else has to announce. Empty optional
-     * when all elections end as before.
+     * Returns the nodes that have died, left, or changed which IPs they can announce. Other nodes may have to take over
+     * their IPs. The result is empty if no election is affected.
      */
     public Optional<Set<String>> lost() {
         Set<String> lost = new HashSet<>(before.live());
@@ -26,7 +26,10 @@ public record GroupChange(Group before, Group after) {
         return sameLive && moved.isEmpty() && isSameForRules() ? Optional.empty() : Optional.of(lost);
     }
 
-    /** Whether somebody is met who may have announced what is ours, so that clients still hold another MAC for it. */
+    /**
+     * Returns whether a member has appeared that may have announced this node's IPs, so that clients may still cache
+     * its MAC address.
+     */
     public boolean hasReturned() {
         for (Map.Entry<String, Peer> entry : after.peers().entrySet()) {
             Peer peer = entry.getValue();
@@ -60,7 +63,7 @@ public record GroupChange(Group before, Group after) {
         return others;
     }
 
-    /** Whether nothing has changed that decides about the rule set. */
+    /** Returns whether the inputs of the rule set negotiation are unchanged. */
     private boolean isSameForRules() {
         for (Map.Entry<String, Peer> entry : after.peers().entrySet()) {
             Peer was = before.peers().get(entry.getKey());

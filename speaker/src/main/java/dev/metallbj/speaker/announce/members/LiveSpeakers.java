@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Who may be elected: whose speaker is live, and by which rules all of them elect. Owned by the announcer's loop thread. */
+/**
+ * Determines which speakers are live and which rule set they use for elections. Owned by the announcer's loop thread.
+ */
 public final class LiveSpeakers {
     private final String node;
     private final boolean ignoreExcludeLabel;
@@ -26,19 +28,19 @@ public final class LiveSpeakers {
     private final RuleNegotiation negotiation;
     private RuleNegotiation.InForce rules = RuleNegotiation.OFF;
 
-    /** MetalLB's speakers that are live, as they were last told of. */
+    /** The live MetalLB speakers, as last logged. */
     private List<String> originals = List.of();
 
-    /** Without gossip, in the last snapshot. */
+    /** The members in the last snapshot, if gossip is off. */
     private Members byPods = Members.EVERY_NODE;
 
     private Set<String> gone = Set.of();
 
     /**
-     * Nobody is known yet.
+     * Creates an instance that knows no members yet.
      *
      * @param ignoreExcludeLabel {@code --ignore-exclude-lb}
-     * @param newestRules number of the newest rule set that this speaker knows
+     * @param newestRules the highest rule set that this speaker supports
      */
     public LiveSpeakers(
             String node, boolean ignoreExcludeLabel, int newestRules, ClusterView cluster, AnnouncementLog log) {
@@ -50,10 +52,10 @@ public final class LiveSpeakers {
     }
 
     /**
-     * All nodes, as they are now.
+     * Returns a snapshot of all nodes.
      *
-     * @param own what this speaker says about itself
-     * @param leaving whether this node counts no more
+     * @param own this speaker's metadata
+     * @param leaving whether this node is no longer a candidate
      */
     public NodeSnapshot snapshot(Group group, MemberMeta own, boolean leaving, long now) {
         if (group.phase() == Phase.OFF) {
@@ -65,11 +67,12 @@ public final class LiveSpeakers {
         }
         rules = negotiate(group, now);
         Members live = Members.of(staying(group));
-        // Only of who is live: one that was met on the wire has shown that it can announce, whatever it said before.
+        // Only live members are listed. A speaker known from its frames has shown that it can announce, whatever its
+        // earlier metadata contained.
         Map<String, Interfaces> up = new HashMap<>();
         up.put(node, SpeakerWords.interfacesUp(own));
         Map<String, NodeReach> reach = new HashMap<>();
-        // Where nobody hears that this one is starting, nobody counts it.
+        // If no other speaker can learn that this one is starting, that state must not affect the ranking.
         reach.put(
                 node,
                 group.hasLive()
@@ -81,7 +84,8 @@ public final class LiveSpeakers {
                         up.put(other, SpeakerWords.interfacesUp(meta));
                         reach.put(other, SpeakerWords.reach(meta));
                     } else {
-                        // Its last word, should it be met on the wire: it goes by that itself, and has started since.
+                        // If its frames are heard, its last metadata applies: it uses that itself, and has finished
+                        // starting.
                         reach.put(other, SpeakerWords.reach(meta).started());
                     }
                 }));
@@ -90,7 +94,9 @@ public final class LiveSpeakers {
                 .withReach(reach);
     }
 
-    /** Who ends and is followed by another speaker on its node is no candidate any more, though gossip still knows it. */
+    /**
+     * Excludes the speakers that are being replaced, which are no longer candidates although they are still members.
+     */
     private static Set<String> staying(Group group) {
         Set<String> staying = group.live();
         group.peers()
@@ -99,17 +105,20 @@ public final class LiveSpeakers {
         return staying;
     }
 
-    /** Number of the rule set in use, to be told to the others. */
+    /** Returns the rule set in use, which this speaker gossips. */
     public int rulesInUse() {
         return rules.number();
     }
 
-    /** Monotonic nanoseconds: when other rules may hold although nobody came or went. */
+    /** Returns when the rule set may change without a membership change, in monotonic nanoseconds. */
     public long askAgain() {
         return rules.askAgain();
     }
 
-    /** The nodes that the last snapshot has lost, where the API says who is a member; gossip's are known from the {@link GroupChange}. */
+    /**
+     * Returns the nodes that the last snapshot lost, if membership comes from the API. With gossip, {@link GroupChange}
+     * provides them.
+     */
     public Set<String> takeGone() {
         Set<String> taken = gone;
         gone = Set.of();

@@ -24,19 +24,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What this speaker tells the others about itself. Owned by the announcer's loop thread. */
+/** Maintains the metadata that this speaker gossips about itself. Owned by the announcer's loop thread. */
 public final class OwnMeta {
-    /** Somebody we meet knows for so long that we announced alone, and claims his addresses anew. */
+    /** How long the metadata shows that this speaker announced alone, so that members claim their IPs again. */
     private static final long ALONE_SHOWN = Duration.ofSeconds(30).toNanos();
 
-    /** From this rule set on it counts for which addresses an interface can be used. */
-    private static final int REACH_COUNTS = 2;
+    /** The first rule set that considers which IPs an interface can announce. */
+    private static final int FIRST_RULE_SET_WITH_REACH = 2;
 
-    /** From this one on homes count. */
-    private static final int HOMES_COUNT = 3;
+    /** The first rule set that considers home nodes. */
+    private static final int FIRST_RULE_SET_WITH_HOMES = 3;
 
     /** From this rule set on, interface addresses and takeovers are gossiped. */
-    private static final int TAKEOVERS_COUNT = 4;
+    private static final int FIRST_RULE_SET_WITH_TAKEOVERS = 4;
 
     private static final long MIN_HOMES_INTERVAL = Duration.ofSeconds(10).toNanos();
     private static final long HOMES_INTERVAL_PER_MEMBER = Duration.ofSeconds(1).toNanos();
@@ -54,21 +54,21 @@ public final class OwnMeta {
     private Map<IpAddress, String> local = Map.of();
     private MemberMeta shown;
 
-    /** @param newestRules number of the newest rule set that this speaker knows */
+    /** @param newestRules the highest rule set that this speaker supports */
     public OwnMeta(Gossip gossip, int newestRules) {
         this.gossip = gossip;
         this.newestRules = newestRules;
-        // Before the first look nothing is known, and all counts as usable.
+        // Until the interfaces have been read, all of them count as usable.
         this.shown = new MemberMeta(newestRules, 0, false, List.of(), true);
     }
 
     /**
-     * How this node is from now on.
+     * Updates this node's interfaces and readiness.
      *
-     * @param open interfaces on which it can announce
+     * @param open the interfaces on which it can announce
      * @param addresses the node's own addresses, with their interfaces
-     * @param isStarting whether its Node has not been Ready yet since this speaker started
-     * @return whether others may be elected therefore
+     * @param isStarting whether its Node has not been Ready since this speaker started
+     * @return whether election results may change
      */
     public boolean use(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
         if (open.equals(known) && addresses.equals(local) && isStarting == starting) {
@@ -77,7 +77,7 @@ public final class OwnMeta {
         known = open;
         local = addresses;
         starting = isStarting;
-        // What is open for one family at least, by index.
+        // The interfaces that are open for at least one family, by index.
         Map<Integer, Link> any = new TreeMap<>();
         for (IpFamily family : IpFamily.values()) {
             open.of(family).forEach(link -> any.put(link.index(), link));
@@ -131,12 +131,12 @@ public final class OwnMeta {
                 .map(Map.Entry::getKey)
                 .min(Comparator.comparing(IpAddress::family).thenComparing(Comparator.naturalOrder()))
                 .or(link::linkLocal)
-                .filter(_ -> newestRules >= TAKEOVERS_COUNT);
+                .filter(_ -> newestRules >= FIRST_RULE_SET_WITH_TAKEOVERS);
     }
 
-    // What the interface can do, not what is open there: without IPv6 pools nothing is open for IPv6.
+    // Returns what the interface supports, rather than what is open: without IPv6 pools, nothing is open for IPv6.
     private Optional<Reach> reach(Link link) {
-        if (newestRules < REACH_COUNTS) {
+        if (newestRules < FIRST_RULE_SET_WITH_REACH) {
             return Optional.empty();
         }
         Set<IpFamily> families = EnumSet.noneOf(IpFamily.class);
@@ -153,20 +153,22 @@ public final class OwnMeta {
         return Optional.of(new Reach(families, networks));
     }
 
-    /** Another speaker follows this one on its node. */
+    /** Records that another speaker will follow this one on its node. */
     public void replaced() {
         absence = new Absence(true, absence.standsInFor());
     }
 
-    /** What the others can know of this node: if not all fits into Meta, it has to elect as they do. */
+    /**
+     * Returns the metadata as other speakers see it. If it was truncated, this speaker must elect with the same data.
+     */
     public MemberMeta shown() {
         return shown;
     }
 
     /**
-     * Says about this node what the others need. Nothing happens when it is the same as before.
+     * Gossips this node's metadata if it has changed.
      *
-     * @param rules number of the rule set in use
+     * @param rules the rule set in use
      * @param servicesFirst as in {@link MemberMeta}
      * @param standsInFor as in {@link Absence}
      */
@@ -189,7 +191,7 @@ public final class OwnMeta {
     }
 
     private MemberMeta meta(int rules, boolean announcedAlone, Set<Integer> servicesFirst) {
-        return newestRules < REACH_COUNTS
+        return newestRules < FIRST_RULE_SET_WITH_REACH
                 ? new MemberMeta(newestRules, rules, announcedAlone, interfaces, false)
                 : new MemberMeta(
                         newestRules,
@@ -199,9 +201,9 @@ public final class OwnMeta {
                         false,
                         starting,
                         servicesFirst,
-                        newestRules < HOMES_COUNT ? Homes.NOTHING : homes,
+                        newestRules < FIRST_RULE_SET_WITH_HOMES ? Homes.NOTHING : homes,
                         absence,
-                        newestRules < TAKEOVERS_COUNT ? MemberMeta.Takeovers.NONE : takeovers);
+                        newestRules < FIRST_RULE_SET_WITH_TAKEOVERS ? MemberMeta.Takeovers.NONE : takeovers);
     }
 
     private boolean isShownAlone(Group group, boolean announces, long now) {

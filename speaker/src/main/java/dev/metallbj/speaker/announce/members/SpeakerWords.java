@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a speaker's words about itself mean in an election. Pure. */
+/** Converts a speaker's gossip metadata into election inputs. Pure. */
 final class SpeakerWords {
     private SpeakerWords() {}
 
-    /** On which interfaces it can announce. */
+    /** Returns the interfaces on which the speaker can announce. */
     static Interfaces interfacesUp(MemberMeta meta) {
         if (meta.truncated()) {
             return Interfaces.ALL;
@@ -26,7 +26,7 @@ final class SpeakerWords {
         return Interfaces.named(names);
     }
 
-    /** For which addresses it can answer. */
+    /** Returns which IPs the speaker can announce. */
     static NodeReach reach(MemberMeta meta) {
         boolean isWhole = !meta.truncated();
         List<NodeReach.Place> places = new ArrayList<>(meta.interfaces().size());
@@ -38,7 +38,7 @@ final class SpeakerWords {
         return new NodeReach(meta.starting(), isWhole, places);
     }
 
-    /** Whether all elections end the same by both; which rules are in use is another question. */
+    /** Returns whether both values give the same election results under any one rule set. */
     static boolean meanTheSame(MemberMeta one, MemberMeta other) {
         return one.truncated() == other.truncated()
                 && one.starting() == other.starting()

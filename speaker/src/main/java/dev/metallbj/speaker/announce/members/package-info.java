@@ -1,8 +1,9 @@
 /**
- * Gossip as the announcer sees it: who is live and by which rules all elect, whose MAC is whose, whether this speaker may take part, and what it tells
- * the others about itself.
+ * The announcer's view of gossip: the live speakers, the rule set in use, the speakers' MAC addresses, fencing, and
+ * this speaker's own metadata.
  *
- * <p>Reads {@code speaker.gossip}. Must not know who implements that, nor what is announced. Source: behaviour 5 (rule sets), 6.5 to 6.7 and 7.5.
+ * <p>It reads {@code speaker.gossip}, and must not depend on the gossip implementation or on what is announced. See
+ * behaviour 5 (rule sets), 6.5 to 6.7 and 7.5.
  */
 @NullMarked
 package dev.metallbj.speaker.announce.members;

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When to contradict another speaker that claims an address of ours although we rank before it (behaviour 7.3): 300 ms after the claim,
- * in case its view or ours merely lags, and at most once a second while the claims go on. Pure; owned by the announcer's loop thread.
+ * Schedules the defense of an IP that a lower-ranked speaker claims (behaviour 7.3). The defense waits 300 ms, in case
+ * one speaker's view only lags, and repeats at most once per second while the claims continue. Pure; owned by the
+ * announcer's loop thread.
  */
 final class Defences {
     static final long NEVER = Long.MAX_VALUE;
@@ -25,7 +26,7 @@ final class Defences {
 
     private final Map<IpAddress, Defence> defences = new HashMap<>();
 
-    /** The address is claimed by another speaker. */
+    /** Records another speaker's claim for the IP. */
     void claimed(IpAddress ip, long now) {
         Defence defence = defences.computeIfAbsent(ip, _ -> new Defence());
         if (defence.dueAt == NEVER) {
@@ -33,7 +34,7 @@ final class Defences {
         }
     }
 
-    /** The addresses to be claimed again now. The caller asks whether they are still ours. */
+    /** Returns the IPs to claim again now. The caller must check that this node still owns them. */
     List<IpAddress> takeDue(long now) {
         List<IpAddress> due = new ArrayList<>();
         for (Iterator<Map.Entry<IpAddress, Defence>> all = defences.entrySet().iterator(); all.hasNext(); ) {
@@ -50,7 +51,7 @@ final class Defences {
         return due;
     }
 
-    /** When {@link #takeDue} has something next. */
+    /** Returns when {@link #takeDue} has a result next. */
     long nextDue() {
         long next = NEVER;
         for (Defence defence : defences.values()) {

@@ -8,17 +8,20 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * When which gratuitous frame goes out (behaviour 6.2). Pure: time comes in, frames to send go out.
+ * Schedules gratuitous ARP and unsolicited neighbor advertisements (behaviour 6.2). Pure: it takes the time and returns
+ * the frames to send.
  *
- * <p>A burst is five rounds at 0, 1.1, 2.2, 3.3 and 4.4 s; a round is the reply form and the request form on one interface, for
- * IPv6 one advertisement, which goes where the reply forms go. Each interface has
- * its own pace: first rounds 4,000 frames/s, all waiting reply forms before any request form, because it is the reply form that
- * moves the clients; later rounds 500 frames/s, stretched when there is more to send than that.
+ * <p>A burst has five rounds, at 0, 1.1, 2.2, 3.3 and 4.4 s. A round is an ARP reply and an ARP request on one
+ * interface, or one advertisement, which is queued like an ARP reply. Each interface has its own rate limits. First
+ * rounds are sent at 4,000 frames/s, with all replies before any request, because the reply is what moves clients.
+ * Later rounds are sent at 500 frames/s, and are delayed if there are more frames than that.
  *
- * <p>Times are {@link System#nanoTime} values or any other that do not wrap within a burst. Owned by one thread.
+ * <p>Times come from {@link System#nanoTime} or any clock that does not wrap within a burst. Not thread-safe.
  */
 final class GratuitousSchedule {
-    /** The two forms of ARP (RFC 5227 section 3; Linux is moved by either, older devices by one of them), and the one of NDP. */
+    /**
+     * The two ARP forms and the NDP form. Linux accepts either ARP form, older devices only one (RFC 5227 section 3).
+     */
     enum Form {
         REPLY,
         REQUEST,
@@ -29,7 +32,7 @@ final class GratuitousSchedule {
     /** One frame that is due. */
     record Frame(IpAddress ip, int interfaceIndex, Form form) {}
 
-    /** {@link #nextDue} when nothing is scheduled. */
+    /** Returned by {@link #nextDue} when nothing is scheduled. */
     static final long NEVER = Long.MAX_VALUE;
 
     private static final long ROUND_NANOS = 1_100_000_000L;
@@ -37,7 +40,7 @@ final class GratuitousSchedule {
     private static final Pace FIRST_ROUND = new Pace(250_000L, 5_000_000L);
     private static final Pace LATER_ROUNDS = new Pace(2_000_000L, 10_000_000L);
 
-    /** One frame each {@code interval}; a caller that comes late may catch up on at most {@code slack}. */
+    /** A rate limit of one frame per {@code interval}. A late caller may catch up by at most {@code slack}. */
     private record Pace(long interval, long slack) {}
 
     private record Key(IpAddress ip, int interfaceIndex) {}
@@ -62,7 +65,7 @@ final class GratuitousSchedule {
         }
     }
 
-    /** What waits on one interface. */
+    /** The queues of one interface. */
     private static final class Lane {
         final ArrayDeque<Burst> firstReplies = new ArrayDeque<>();
         final ArrayDeque<Burst> firstRequests = new ArrayDeque<>();
@@ -76,17 +79,17 @@ final class GratuitousSchedule {
         }
     }
 
-    // The live burst of each address and interface; a queued one that is not in here was cancelled and is skipped.
+    // The active burst for each IP and interface. A queued burst that is missing here was canceled and is skipped.
     private final Map<Key, Burst> live = new HashMap<>();
     private final Map<Integer, Lane> lanes = new HashMap<>();
     private long orders;
 
-    /** Begins a full burst; one that is under way is begun anew. */
+    /** Starts a full burst, or restarts the one in progress. */
     void burst(IpAddress ip, int interfaceIndex, long now) {
         begin(ip, interfaceIndex, ROUNDS, now);
     }
 
-    /** Its first round only, in place of one that is under way. */
+    /** Schedules only a first round, which replaces any burst in progress. */
     void once(IpAddress ip, int interfaceIndex, long now) {
         begin(ip, interfaceIndex, 1, now);
     }
@@ -97,7 +100,7 @@ final class GratuitousSchedule {
         lane(interfaceIndex).firstReplies.add(burst);
     }
 
-    /** One round, paced as the later ones; nothing when a burst is under way, which does more. */
+    /** Schedules one round at the lower rate, unless a burst is in progress. */
     void refresh(IpAddress ip, int interfaceIndex, long now) {
         Key key = new Key(ip, interfaceIndex);
         if (!live.containsKey(key)) {
@@ -107,12 +110,12 @@ final class GratuitousSchedule {
         }
     }
 
-    /** Nothing more for this address on this interface. */
+    /** Cancels all frames for the IP on the interface. */
     void cancel(IpAddress ip, int interfaceIndex) {
         live.remove(new Key(ip, interfaceIndex));
     }
 
-    /** The next frame that may be sent at {@code now}; empty when none is due. Call until empty. */
+    /** Returns the next frame that may be sent at {@code now}. Call it until the result is empty. */
     Optional<Frame> poll(long now) {
         for (Lane lane : lanes.values()) {
             Optional<Frame> frame = pollFirst(lane, now);
@@ -127,7 +130,7 @@ final class GratuitousSchedule {
         return Optional.empty();
     }
 
-    /** Whether a frame of a first round waits. */
+    /** Returns whether a frame of a first round is waiting. */
     boolean hasFirstRounds() {
         for (Lane lane : lanes.values()) {
             if (!lane.firstReplies.isEmpty() || !lane.firstRequests.isEmpty()) {
@@ -137,7 +140,7 @@ final class GratuitousSchedule {
         return false;
     }
 
-    /** When {@link #poll} should be called next; {@link #NEVER} when nothing waits. */
+    /** Returns when to call {@link #poll} next, or {@link #NEVER} if nothing is waiting. */
     long nextDue() {
         long next = NEVER;
         for (Lane lane : lanes.values()) {
@@ -184,7 +187,7 @@ final class GratuitousSchedule {
         }
         lane.laterFree = afterOne(lane.laterFree, now, LATER_ROUNDS);
         if (burst.next == Form.REPLY) {
-            burst.next = Form.REQUEST; // stays at the head: the two forms of a round go out together
+            burst.next = Form.REQUEST; // The burst stays at the head of the queue, so that both forms of a round are sent together.
             return Optional.of(frame(burst, Form.REPLY));
         }
         lane.later.remove();
@@ -194,7 +197,7 @@ final class GratuitousSchedule {
         return Optional.of(frame(burst, last));
     }
 
-    // The next round is due at its fixed time, but where rounds were stretched not on the heels of this one.
+    // Schedules the next round at its fixed time, but keeps a minimum gap after a delayed round.
     private void endRound(Lane lane, Burst burst, long now) {
         burst.roundsLeft--;
         if (burst.roundsLeft == 0) {

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says unasked who has an announced address: on each open interface when it begins to be announced there, and when the interface appears or
- * changes its MAC (behaviour 6.2). Owned by the announcer's loop thread.
+ * Sends claims and probes. An IP is claimed on an interface when it is first announced there, and when the interface
+ * appears or changes its MAC address (behaviour 6.2). Owned by the announcer's loop thread.
  */
 public final class GratuitousSender {
     private final OpenLinks links;
@@ -36,16 +36,16 @@ public final class GratuitousSender {
     private final GratuitousSchedule schedule = new GratuitousSchedule();
     private final byte[] arp = new byte[EthernetFrame.MIN_LENGTH];
     private final byte[] ndp = new byte[NdpWriter.LENGTH];
-    // By family, then by index.
+    // The open interfaces, by family and index.
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
 
     private long nextRefresh;
 
     /**
-     * Sends nothing yet.
+     * Creates the sender.
      *
-     * @param table what is announced
-     * @param refresh {@code --garp-interval}, from now on; zero = off
+     * @param table the announced IPs
+     * @param refresh {@code --garp-interval}, counted from now; zero turns it off
      */
     public GratuitousSender(OpenLinks links, AddressTable table, Duration refresh, AnnouncementLog log, long now) {
         this.links = links;
@@ -55,7 +55,7 @@ public final class GratuitousSender {
         this.log = log;
     }
 
-    /** Looks at the open interfaces: a burst of everything announced there where one is new or has another MAC or name. */
+    /** Starts a burst for all IPs on each interface that is new or has changed its MAC address or name. */
     public void followLinks(long now) {
         Map<IpFamily, Map<Integer, Link>> before = known;
         Map<IpFamily, Map<Integer, Link>> present = new EnumMap<>(IpFamily.class);
@@ -77,7 +77,7 @@ public final class GratuitousSender {
         }
     }
 
-    /** An address is claimed on other interfaces than before: a burst where it is new. */
+    /** Starts a burst on the interfaces on which the IP is newly claimed. */
     public void addressChanged(AddressTable.Change change, long now) {
         for (Link link : open(change.ip().family())) {
             boolean was = change.before().contains(link.name());
@@ -92,7 +92,7 @@ public final class GratuitousSender {
         }
     }
 
-    /** A full burst of everything, everywhere. */
+    /** Starts a full burst for all IPs on all interfaces. */
     public void burst(long now) {
         List<Announcement> announced = table.announcements();
         for (IpFamily family : IpFamily.values()) {
@@ -102,7 +102,7 @@ public final class GratuitousSender {
         }
     }
 
-    /** One paced round of everything, everywhere. */
+    /** Schedules one rate-limited round for all IPs on all interfaces. */
     public void refresh(long now) {
         table.announcements().forEach(one -> refresh(one, now));
     }
@@ -115,12 +115,12 @@ public final class GratuitousSender {
         }
     }
 
-    /** Another speaker claims an address of ours although this one ranks before it: it is claimed again, if the other goes on. */
+    /** Schedules the defense of an IP that a lower-ranked speaker claims. */
     public void contradict(IpAddress ip, long now) {
         defences.claimed(ip, now);
     }
 
-    /** Sends what is due, after a last look whether the address is still ours there. */
+    /** Sends the frames that are due, after checking that this node still owns each IP on the interface. */
     public void sendDue(Announcements current, long now) {
         for (IpAddress ip : defences.takeDue(now)) {
             table.announcement(ip).ifPresent(one -> refresh(one, now));
@@ -137,8 +137,9 @@ public final class GratuitousSender {
     }
 
     /**
-     * Asks one station whether it has the address, on each of the interfaces: IPv4 from nobody's address (RFC 5227 section 2.1.1), IPv6 from the
-     * interface's own, since an answer to nobody would go to everybody (RFC 4861 section 7.2.4). The answer comes as a claim.
+     * Sends a unicast probe for the IP on each of the interfaces. IPv4 uses the unspecified sender address (RFC 5227
+     * section 2.1.1). IPv6 uses the interface's address, because the reply would otherwise be multicast (RFC 4861
+     * section 7.2.4). The reply is received as a claim.
      */
     public void ask(IpAddress ip, MacAddress mac, Interfaces interfaces) {
         for (Link link : open(ip.family())) {
@@ -153,10 +154,10 @@ public final class GratuitousSender {
     }
 
     /**
-     * Asks everybody on one interface whether he has the address, from nobody's address (RFC 5227 section 2.1.1, RFC 4862 section 5.4.2). An answer
-     * comes as a claim: over IPv6 it goes to all nodes and looks like one that nobody asked for.
+     * Broadcasts a probe from the unspecified address (RFC 5227 section 2.1.1, RFC 4862 section 5.4.2). A reply is
+     * received as a claim. In IPv6 it goes to all nodes and appears to be unsolicited.
      *
-     * @param interfaceName nothing is sent when it is not open for the address's family
+     * @param interfaceName nothing is sent unless this interface is open for the IP's family
      */
     public void probe(IpAddress ip, String interfaceName) {
         for (Link link : open(ip.family())) {
@@ -176,7 +177,7 @@ public final class GratuitousSender {
         }
     }
 
-    /** Sends a frame that says who has an address to a speaker that can say whether it has come. */
+    /** Sends an anti-spoofing check frame to a speaker that can acknowledge it. */
     public void test(PassageTest test) {
         for (Link link : List.copyOf(open(test.ip().family()))) {
             if (link.name().equals(test.interfaceName())) {
@@ -200,7 +201,7 @@ public final class GratuitousSender {
                 .ifPresent(link -> test(new PassageTest(target.ip(), link.mac(), link.name(), speaker)));
     }
 
-    /** Claims the address once, everywhere, at once, if it is still ours. */
+    /** Claims the IP once on all its interfaces, immediately, if this node still owns it. */
     public void defend(IpAddress ip, Announcements current) {
         table.announcement(ip).ifPresent(one -> defend(one, current));
     }
@@ -215,12 +216,12 @@ public final class GratuitousSender {
         }
     }
 
-    /** Whether first rounds wait to be sent: clients wait for them. */
+    /** Returns whether first rounds, which clients are waiting for, are still queued. */
     public boolean hasFirstRounds() {
         return schedule.hasFirstRounds();
     }
 
-    /** When {@link #sendDue} has something to do next. */
+    /** Returns when {@link #sendDue} has work next. */
     public long nextDue() {
         return Math.min(Math.min(schedule.nextDue(), defences.nextDue()), nextRefresh);
     }
@@ -253,12 +254,12 @@ public final class GratuitousSender {
                 ndp, mac.bits(), link.mac().bits(), source.high(), source.low(), ip.high(), ip.low());
     }
 
-    // What is open for NDP has one.
+    // Returns the link-local address, which every interface that is open for NDP has.
     private static IpAddress source(Link link) {
         return link.linkLocal().orElseThrow();
     }
 
-    /** Sends the frame that was written for this address. */
+    /** Sends the frame that has been prepared for the IP. */
     private boolean send(Link link, IpAddress ip) {
         byte[] frame = ip.isV4() ? arp : ndp;
         EthernetFrame.writeSource(frame, link.mac().bits());

@@ -3,10 +3,10 @@ package dev.metallbj.speaker.announce.telemetry;
 import dev.metallbj.runtime.metrics.Counter;
 
 /**
- * The counters of one address, held ready so that the packet path counts without allocating.
+ * The counters of one IP, resolved in advance so that the capture threads can count without allocating.
  *
- * @param requests questions for it that were ours to answer
- * @param responses answers sent
- * @param gratuitous gratuitous frames sent
+ * @param requests the requests that this node had to reply to
+ * @param responses the replies sent
+ * @param gratuitous the gratuitous frames sent
  */
 public record AddressCounters(Counter requests, Counter responses, Counter gratuitous) {}

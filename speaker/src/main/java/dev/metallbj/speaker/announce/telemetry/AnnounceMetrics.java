@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The series about announcements, named and described as MetalLB's (behaviour 9). Those of what is gone disappear. */
+/**
+ * The announcement metrics, with MetalLB's names and help texts (behaviour 9). A series is removed together with its
+ * Service or IP.
+ */
 public final class AnnounceMetrics {
     private static final String LAYER2 = "layer2";
 
@@ -29,7 +32,7 @@ public final class AnnounceMetrics {
     private final Histogram turns;
 
     /**
-     * Declares the families.
+     * Registers the metric families.
      *
      * @param node this node's name, a label of {@code metallb_speaker_announced}
      */
@@ -61,38 +64,38 @@ public final class AnnounceMetrics {
                 .series();
     }
 
-    /** A turn in which something was decided took so long. */
+    /** Records the duration of an iteration that evaluated a Service. */
     public void reconciled(long nanos) {
         turns.observe(nanos);
     }
 
     /**
-     * The Service announces the address.
+     * Records that the Service's IP is announced.
      *
-     * @param other the node in whose name, if it is another one: that has the traffic
+     * @param other during a stand-in, the node that receives the traffic
      */
     public void announced(String service, IpAddress ip, Optional<String> other) {
         announced.set(1, ip.toString(), other.orElse(node), LAYER2, service);
     }
 
-    /** It does so no more; parameters as for {@link #announced}. */
+    /** Records that the IP is no longer announced. The parameters are those of {@link #announced}. */
     public void withdrawn(String service, IpAddress ip, Optional<String> other) {
         announced.remove(ip.toString(), other.orElse(node), LAYER2, service);
     }
 
-    /** By BGP the Service announces other addresses than before; either may be none. Any thread. */
+    /** Records a change of the IPs that the Service announces by BGP. Either list may be empty. Thread-safe. */
     public void byBgp(String service, List<IpAddress> before, List<IpAddress> now) {
         before.forEach(ip -> announced.remove(ip.toString(), node, "bgp", service));
         now.forEach(ip -> announced.set(1, ip.toString(), node, "bgp", service));
     }
 
-    /** The counters of an address that is announced from now on. */
+    /** Returns the counters of a newly announced IP. */
     public AddressCounters counters(IpAddress ip) {
         String text = ip.toString();
         return new AddressCounters(requests.series(text), responses.series(text), gratuitous.series(text));
     }
 
-    /** No Service announces the address any more. */
+    /** Removes the series of an IP that no Service announces any longer. */
     public void forget(IpAddress ip) {
         String text = ip.toString();
         requests.remove(text);

@@ -5,40 +5,43 @@ import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.speaker.link.Link;
 import java.util.List;
 
-/** Who is told which Services this node announces, on which interfaces it could, and what is wrong with that. Told at transitions, on the announcer's loop thread; must not block. */
+/**
+ * A listener for the Services that this node announces, its interfaces and its problems. It is called on the
+ * announcer's loop thread when they change, and must not block.
+ */
 public interface AnnouncedServices {
     /**
-     * This node announces the Service from now on, or on other interfaces than before.
+     * Called when this node starts to announce the Service, or its interfaces change.
      *
      * @param service namespace/name
-     * @param interfaces as its advertisements allow them; nobody has looked which of them exist
+     * @param interfaces the interfaces that its advertisements allow, whether or not they exist
      * @param tookOver whether another node announced it before
      */
     void announced(String service, Interfaces interfaces, boolean tookOver);
 
-    /** Another node announces the Service from now on, or nobody; no effect if this one did not. */
+    /** Called when this node stops announcing the Service. Has no effect if it did not announce it. */
     void withdrawn(String service);
 
     /**
-     * This node has announced the Service for a while although its home is another node, or none; or that is over.
+     * Called when this node has announced the Service for a while without being its home node, and when that ends.
      *
      * @param service namespace/name
      */
     void awayFromHome(String service, boolean isAway);
 
-    /** The interfaces of this node are others than before. */
+    /** Called when this node's interfaces change. */
     void links(List<Link> links);
 
-    /** All that the announcer knows to be wrong at present; told when that has changed. */
+    /** Called with all current problems whenever they change. */
     void problems(List<Problem> present);
 
     /** Reports whether a node that is dead in gossip still replied to an ownership probe for one of its IPs. */
     default void deadPeerProbed(String peer, boolean replied) {}
 
-    /** Every Service has been decided once: what was not told by now is not announced here. */
+    /** Called after every Service has been evaluated once. This node announces no Service that was not yet reported. */
     void allDecided();
 
-    /** Nobody is told. */
+    /** A listener that ignores all calls. */
     AnnouncedServices UNTOLD = new AnnouncedServices() {
         @Override
         public void announced(String service, Interfaces interfaces, boolean tookOver) {}

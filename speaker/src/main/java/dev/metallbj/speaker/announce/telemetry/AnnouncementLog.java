@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says what happens: log lines whose keys and order users rely on (behaviour 10), and Events on the Service (behaviour 4.10). Called at
- * transitions only, on the announcer's loop thread.
+ * Writes the announcer's log lines (behaviour 10) and Service Events (behaviour 4.10). Users rely on the log keys and
+ * their order. Called only for transitions, on the announcer's loop thread.
  *
- * <p>What is said is written at {@link #flush}: a node that takes over a thousand addresses on a tenth of a core has sent its gratuitous frames long
- * before it has written a thousand lines.
+ * <p>Output is queued until {@link #flush}, so that a node that takes over a thousand IPs with a 100m CPU limit sends
+ * its claims without waiting for a thousand log lines.
  */
 public final class AnnouncementLog {
     private static final Logger LOG = LoggerFactory.getLogger(AnnouncementLog.class);
@@ -46,7 +46,7 @@ public final class AnnouncementLog {
     private final PresentProblems problems = new PresentProblems();
     private boolean hasDecidedAll;
 
-    /** Tells nobody what is announced, but in its lines and Events. */
+    /** Creates an instance without an {@link AnnouncedServices} listener. */
     public AnnouncementLog(String node, ServiceEvents events) {
         this(node, events, AnnouncedServices.UNTOLD);
     }
@@ -58,7 +58,7 @@ public final class AnnouncementLog {
         this.listener = listener;
     }
 
-    /** Writes at most so many of the lines and Events that wait. */
+    /** Writes at most {@code limit} of the queued log lines and Events. */
     public void flush(int limit) {
         for (int i = 0; i < limit && !unsaid.isEmpty(); i++) {
             unsaid.remove().run();
@@ -68,16 +68,16 @@ public final class AnnouncementLog {
         }
     }
 
-    /** Whether all is written. */
+    /** Returns whether the queue is empty. */
     public boolean isFlushed() {
         return unsaid.isEmpty();
     }
 
     /**
-     * This node begins to answer for the Service, or for other addresses of it than before.
+     * Logs that this node has started to reply for the Service, or that its IPs have changed.
      *
-     * @param origin how it came here
-     * @param isAssigned whether the Service, or all of its addresses, are new to this node: then there is an Event
+     * @param origin how the Service came to this node
+     * @param isAssigned whether the Service, or all of its IPs, are new to this node. If so, an Event is emitted
      */
     public void announced(String service, String pool, List<IpAddress> ips, Origin origin, boolean isAssigned) {
         Move move = move(origin);
@@ -109,7 +109,7 @@ public final class AnnouncementLog {
         events.normal(service, "nodeAssigned", lines.assigned() + cause, move.annotations());
     }
 
-    /** Another rule set is in force; 0 is MetalLB's own. Nothing is said when it is the same one. */
+    /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
     public void rules(int before, int after) {
         if (before != after) {
             unsaid.add(() -> LOG.atInfo()
@@ -121,7 +121,7 @@ public final class AnnouncementLog {
     }
 
     /**
-     * These speakers of MetalLB are members now, each with its version, others than before. Its rules hold for all of us as long as there is one.
+     * Logs the MetalLB speakers in the group, with their versions. All speakers use MetalLB's rules while there is one.
      *
      * @param first whether there were none before
      */
@@ -143,7 +143,7 @@ public final class AnnouncementLog {
         });
     }
 
-    /** The last speaker of MetalLB is gone. */
+    /** Logs that the last MetalLB speaker has left. */
     public void noOriginals() {
         unsaid.add(() -> LOG.atInfo()
                 .addKeyValue("event", "originalSpeakers")
@@ -152,7 +152,7 @@ public final class AnnouncementLog {
                         + " stop applying in 10 s"));
     }
 
-    /** The node has lost the address at which this speaker gossips. */
+    /** Reports that the node has lost its gossip address. */
     public void gossipAddressGone(IpAddress address) {
         problems.gossipAddressGone(address);
         String message = "node \""
@@ -170,7 +170,7 @@ public final class AnnouncementLog {
         });
     }
 
-    /** It has it again. */
+    /** Reports that the node has regained its gossip address. */
     public void gossipAddressBack(IpAddress address) {
         problems.gossipAddressBack(address);
         unsaid.add(() -> LOG.atInfo()
@@ -179,12 +179,12 @@ public final class AnnouncementLog {
                 .log("the node has its gossip address again"));
     }
 
-    /** This node owns the Service from now on; see {@link AnnouncedServices#announced}. */
+    /** Reports that this node owns the Service; see {@link AnnouncedServices#announced}. */
     public void owned(String service, Interfaces interfaces, boolean tookOver) {
         unsaid.add(() -> listener.announced(service, interfaces, tookOver));
     }
 
-    /** This node owns the Service no more, although it may go on answering until the next owner does. */
+    /** Reports that this node no longer owns the Service. It may still reply until the next owner does. */
     public void disowned(String service) {
         unsaid.add(() -> listener.withdrawn(service));
     }
@@ -199,13 +199,13 @@ public final class AnnouncementLog {
         unsaid.add(() -> listener.links(links));
     }
 
-    /** Every Service has been decided once. */
+    /** See {@link AnnouncedServices#allDecided}. */
     public void allDecided() {
         hasDecidedAll = true;
         unsaid.add(listener::allDecided);
     }
 
-    /** A burst begins. */
+    /** Logs the start of a burst of claims. */
     public void burst(IpAddress ip, Link link) {
         unsaid.add(() -> LOG.atInfo()
                 .addKeyValue("event", "gratuitousBurst")
@@ -216,7 +216,7 @@ public final class AnnouncementLog {
     }
 
     /**
-     * This node ceases to answer for the Service.
+     * Logs that this node has stopped replying for the Service.
      *
      * @param reason one word in camel case
      */
@@ -228,7 +228,7 @@ public final class AnnouncementLog {
         lines.withdrawn(service, ips, reason);
     }
 
-    /** This node should announce, but none of the interfaces can be used. */
+    /** Reports that this node should announce the Service, but has no usable interface. */
     public void announceFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
         unsaid.add(() -> sayAnnounceFailed(service, ips, interfaces));
     }
@@ -258,7 +258,7 @@ public final class AnnouncementLog {
         events.warning(service, ANNOUNCE_FAILED, message);
     }
 
-    /** What turned up beside a decision. */
+    /** Reports a notice. */
     public void tell(Notice notice) {
         if (notice instanceof Notice.Transition && !LOG.isDebugEnabled()) {
             return;
@@ -279,7 +279,7 @@ public final class AnnouncementLog {
             case SplitBrainAvoided avoided -> say(avoided);
             case Notice.StandIn(News news) -> say(news);
             case DuplicateAnswer duplicate -> say(duplicate);
-            case Notice.DuplicateOver _, Notice.Passage _ -> {} // no line: they are problems that last, and reported
+            case Notice.DuplicateOver _, Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
             case AddressConflict conflict -> say(conflict);
             case ConflictOver over ->
                 LOG.atInfo()
@@ -436,7 +436,7 @@ public final class AnnouncementLog {
         events.warning(avoided.service(), "SplitBrainAvoided", message);
     }
 
-    /** The sign of life of a program at rest. */
+    /** Writes the periodic log line of an idle speaker. */
     public void atRest(List<IpAddress> announced) {
         LOG.atInfo()
                 .addKeyValue("count", announced.size())

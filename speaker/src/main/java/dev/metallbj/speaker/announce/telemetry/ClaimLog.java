@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says that somebody else claims an address that is announced here: one line for each address and MAC in ten minutes, whatever the rate on the
- * wire. Owned by the announcer's loop thread.
+ * Logs other hosts' claims for IPs that this node announces, at most once per IP and MAC address in ten minutes. Owned
+ * by the announcer's loop thread.
  */
 public final class ClaimLog {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimLog.class);
@@ -19,7 +19,7 @@ public final class ClaimLog {
 
     private final Map<Claimant, Long> said = new LinkedHashMap<>();
 
-    /** Somebody else claims an address, now in monotonic nanoseconds. */
+    /** Records a claim at {@code now}, in monotonic nanoseconds. */
     public void claimed(Claim claim, long now) {
         Claimant claimant =
                 new Claimant(claim.form(), claim.ip().toString(), claim.mac().bits());
@@ -27,7 +27,7 @@ public final class ClaimLog {
         if (last != null && now - last < QUIET_NANOS) {
             return;
         }
-        said.remove(claimant); // so that the order is that of saying
+        said.remove(claimant); // Keeps the entries in the order in which they were logged.
         said.put(claimant, now);
         if (said.size() > REMEMBERED) {
             said.remove(said.keySet().iterator().next());

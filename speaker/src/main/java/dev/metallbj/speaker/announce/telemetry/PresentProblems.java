@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What turned up beside decisions and lasts, with what helps. Owned by the announcer's loop thread. */
+/** Tracks the announcer's ongoing problems, each with a suggested fix. Owned by the announcer's loop thread. */
 final class PresentProblems {
     private static final String CONFLICT = "AddressConflict";
     private static final String DUPLICATE = "DuplicateAnswer";
@@ -26,7 +26,7 @@ final class PresentProblems {
     private final Map<Key, Problem> present = new LinkedHashMap<>();
     private boolean changed;
 
-    /** Takes what begins or ends something that lasts. */
+    /** Applies a notice that starts or ends a problem. */
     void tell(Notice notice) {
         switch (notice) {
             case Notice.AddressConflict conflict -> {
@@ -78,7 +78,7 @@ final class PresentProblems {
                 + ") replies on it although gossip works, so other nodes take over its IPs if they can";
     }
 
-    /** The node has lost the address at which this speaker gossips. */
+    /** Records that the node has lost its gossip address. */
     void gossipAddressGone(IpAddress address) {
         begin(
                 Severity.ERROR,
@@ -101,7 +101,7 @@ final class PresentProblems {
         changed |= present.remove(new Key(kind, subject)) != null;
     }
 
-    /** Whether {@link #take} returns others than the last time. */
+    /** Returns whether the problems have changed since the last {@link #take}. */
     boolean haveChanged() {
         return changed;
     }

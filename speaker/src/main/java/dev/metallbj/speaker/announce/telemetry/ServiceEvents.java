@@ -2,22 +2,22 @@ package dev.metallbj.speaker.announce.telemetry;
 
 import java.util.Map;
 
-/** Where Events about Services go. Must not block; may drop. */
+/** Emits Kubernetes Events. An implementation must not block, and may drop Events. */
 public interface ServiceEvents {
     /**
-     * Something went as it should.
+     * Emits a Normal Event on a Service.
      *
      * @param service namespace/name
      * @param reason one word in camel case, for example {@code nodeAssigned}
-     * @param message for a person
-     * @param annotations for programs
+     * @param message the human-readable text
+     * @param annotations the machine-readable details
      */
     void normal(String service, String reason, String message, Map<String, String> annotations);
 
-    /** Something a person should look at; parameters as for {@link #normal}. */
+    /** Emits a Warning Event on a Service. The parameters are those of {@link #normal}. */
     void warning(String service, String reason, String message);
 
-    /** Something about this speaker that a person should look at, told on its Pod. Nobody is told unless somebody listens. */
+    /** Emits a Warning Event on this speaker's Pod. The default does nothing. */
     default void speaker(String reason, String message) {}
 
     /** Emits a Warning Event on this speaker's Node. */

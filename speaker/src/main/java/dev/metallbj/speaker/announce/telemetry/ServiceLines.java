@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The words for a Service that is announced or withdrawn, the same for both protocols (behaviour 10). Any thread.
+ * Formats the messages for an announced or withdrawn Service, for both protocols (behaviour 10). Thread-safe.
  *
  * @param protocol {@code layer2} or {@code bgp}
  */
@@ -27,12 +27,12 @@ public record ServiceLines(Logger log, String protocol, String node) {
                 .log("withdrawing service announcement");
     }
 
-    /** The message of the Event {@code nodeAssigned}. */
+    /** Returns the message of the {@code nodeAssigned} Event. */
     public String assigned() {
         return "announcing from node \"" + node + "\" with protocol \"" + protocol + "\"";
     }
 
-    // event, ips and protocol stay adjacent and in this order: users search for exactly that.
+    // Adds the keys event, ips and protocol. They must stay adjacent and in this order, because users search for that.
     private LoggingEventBuilder addresses(LoggingEventBuilder line, List<IpAddress> ips) {
         return line.addKeyValue("ips", ips.stream().map(IpAddress::toString).toList())
                 .addKeyValue("protocol", protocol)

@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The series about takeovers, what is asked on the wire before them, and what comes of it (behaviour 7). For the announcer's loop thread. */
+/** The metrics for takeovers, ownership probes and their results (behaviour 7). Used by the announcer's loop thread. */
 public final class WireMetrics {
-    /** Dense where failovers are when nothing else is wrong (docs/reference/performance.md, "Failover"). */
+    /** The buckets are densest around normal failover times (docs/reference/performance.md, "Failover"). */
     private static final List<Duration> FAILOVER_BOUNDS = List.of(
             Duration.ofMillis(200),
             Duration.ofMillis(300),
@@ -35,7 +35,7 @@ public final class WireMetrics {
     private final GaugeFamily standIns;
     private final Histogram failovers;
 
-    /** Declares the families. */
+    /** Registers the metric families. */
     public WireMetrics(Metrics metrics) {
         questions = metrics.counter(
                 "metallb_layer2_questions_sent",
@@ -68,12 +68,12 @@ public final class WireMetrics {
                 .series();
     }
 
-    /** A question is sent; {@link Purpose#FAILOVER} for all to speakers that gossip misses. */
+    /** Counts a probe. All probes to speakers that gossip has lost use {@link Purpose#FAILOVER}. */
     public void asked(Purpose purpose) {
         questions.series(word(purpose)).increment();
     }
 
-    /** What turned up beside a decision. */
+    /** Updates the metrics for a notice. */
     public void tell(Notice notice) {
         switch (notice) {
             case Notice.Failover failover -> failovers.observe(failover.silentNanos());

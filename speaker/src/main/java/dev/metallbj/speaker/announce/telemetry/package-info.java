@@ -1,6 +1,6 @@
 /**
- * What users see of the announcer: log lines, Events and metrics. Their names, keys and order are relied on. Everything may tell it something, and it
- * changes nothing. Source: behaviour 9 and 10.
+ * The announcer's log lines, Events and metrics. Users rely on their names, keys and order. Any stage may call this
+ * package, and it never affects a decision. See behaviour 9 and 10.
  */
 @NullMarked
 package dev.metallbj.speaker.announce.telemetry;
