@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nodes of a snapshot that may announce Services to which the same advertisements apply and whose addresses are of the same kind, and how they rank
- * before their hashes do. Only where a Service's endpoints are is left open. The same for thousands of Services, so it is worked out once for all of them.
+ * The nodes that may announce Services with the same advertisements and the same kind of IPs, with their ranking before
+ * the hash. Only the location of a Service's endpoints is left out. Thousands of Services share one instance.
  */
 final class Candidates {
-    /** What is not looked at, by the rules in force, is the same for all. */
+    /** A node's score. A criterion that the rule set ignores has the same value for all nodes. */
     private record Score(boolean isOutside, boolean isStarting, int fit, boolean isCordoned, int preference) {
         /** Lower ranks first. */
         private static final Comparator<Score> ORDER = Comparator.comparing(Score::isOutside)
@@ -35,7 +35,7 @@ final class Candidates {
     private final boolean areEqual;
     private final Score best;
 
-    /** @param addresses of the Services, in their order; none where rules do not look at them */
+    /** @param addresses the kinds of the Services' IPs, in order; empty if the rule set ignores them */
     Candidates(NodeSnapshot snapshot, List<L2Advertisement> advertisements, List<Kind> addresses) {
         this.snapshot = snapshot;
         this.advertisements = List.copyOf(advertisements);
@@ -45,8 +45,8 @@ final class Candidates {
         for (String name : snapshot.nodeNames()) {
             snapshot.node(name).filter(node -> rules.of(node).isEmpty()).ifPresent(node -> nodes.put(name, node));
         }
-        // A speaker that is met on the wire and unknown to gossip has said nothing, and knows as little of this one.
-        // Both come to the same only if neither looks at what was said.
+        // A speaker that is known only from its frames has published no metadata, and has none from this one. The two
+        // agree only if neither uses the metadata.
         boolean haveAllSaid = snapshot.rules().bestReachFirst()
                 && nodes.keySet().stream().allMatch(name -> snapshot.reach(name).isPresent());
         nodes.forEach(
@@ -57,9 +57,10 @@ final class Candidates {
     }
 
     /**
-     * Whether the same nodes may announce under these advertisements: hundreds of pools may each have one that says the same of nodes.
+     * Returns whether these advertisements give the same candidates. Hundreds of pools may each have an advertisement
+     * that selects the same nodes.
      *
-     * @param kinds of the Service's addresses
+     * @param kinds the kinds of the Service's IPs
      */
     boolean holdFor(List<L2Advertisement> others, List<Kind> kinds) {
         if (others.size() != advertisements.size() || !kinds.equals(addresses)) {
@@ -85,14 +86,14 @@ final class Candidates {
         return scores.containsKey(node);
     }
 
-    /** Those candidates that no other one can rank before by its score, in their order. */
+    /** Returns, in order, the candidates that no other one can outrank by score. */
     List<String> leading(List<String> names) {
         return areEqual
                 ? names
                 : names.stream().filter(name -> best.equals(scores.get(name))).toList();
     }
 
-    /** Sorts candidates by their scores; those of equal scores stay in their order. */
+    /** Sorts candidates by score. The sort is stable. */
     void sort(List<String> names) {
         if (!areEqual) {
             names.sort(Comparator.comparing(name -> scores.getOrDefault(name, LAST), Score.ORDER));
@@ -131,7 +132,7 @@ final class Candidates {
         return false;
     }
 
-    /** Those that the advertisements which select the node allow. */
+    /** Returns the interfaces allowed by the advertisements that select the node. */
     static Interfaces interfacesOf(NodeView node, List<L2Advertisement> advertisements) {
         Set<String> names = new HashSet<>();
         for (L2Advertisement advertisement : advertisements) {

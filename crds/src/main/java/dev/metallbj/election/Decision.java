@@ -5,18 +5,18 @@ import java.util.Optional;
 
 /** The outcome of the election for one Service. */
 public sealed interface Decision {
-    /** The node that announces, or empty. */
+    /** Returns the announcing node, if there is one. */
     default Optional<String> winnerIfAny() {
         return this instanceof Announce announce ? Optional.of(announce.winner()) : Optional.empty();
     }
 
     /**
-     * One node announces all addresses of the Service.
+     * One node announces all IPs of the Service.
      *
-     * @param ranking names of the candidates: the winner, the successor and so on; in clusters of more than 128 nodes perhaps only the first dozens, and
-     *     never less than two where there are two
-     * @param interfaces of the winner; nobody has looked whether they exist there
-     * @param pool name of the pool that owns the addresses
+     * @param ranking the candidates' names, starting with the winner. With more than 128 nodes it may hold only the
+     *     first few dozen, but always two if two exist
+     * @param interfaces the winner's allowed interfaces, whether or not they exist
+     * @param pool the name of the pool that contains the IPs
      */
     record Announce(List<String> ranking, Interfaces interfaces, String pool) implements Decision {
         public Announce {
@@ -27,18 +27,18 @@ public sealed interface Decision {
             return ranking.getFirst();
         }
 
-        /** Who wins when the winner is gone, or empty. */
+        /** Returns the node that wins if the winner fails, if there is one. */
         public Optional<String> successor() {
             return ranking.size() > 1 ? Optional.of(ranking.get(1)) : Optional.empty();
         }
     }
 
     /**
-     * No node announces.
+     * No node announces the Service.
      *
-     * @param reason the first that was found, in the order of the rules of behaviour 5
-     * @param excluded for {@link Reason#NO_CANDIDATE}: every node of the cluster, under the first rule that excluded it, in the order of
-     *     the rules and then of the names; otherwise empty
+     * @param reason the first reason that applies, in the order of behaviour 5
+     * @param excluded for {@link Reason#NO_CANDIDATE}, every node under the first rule that excludes it, sorted by rule
+     *     and name; otherwise empty
      */
     record Nobody(Reason reason, List<Excluded> excluded) implements Decision {
         public Nobody {
@@ -47,9 +47,9 @@ public sealed interface Decision {
     }
 
     /**
-     * Nodes that are no candidates by one rule.
+     * The nodes that one rule excludes.
      *
-     * @param nodes their names, ascending, at least one
+     * @param nodes their names in ascending order; never empty
      */
     record Excluded(Exclusion rule, List<String> nodes) {
         public Excluded {
@@ -57,13 +57,13 @@ public sealed interface Decision {
         }
     }
 
-    /** Why nobody announces. */
+    /** Why no node announces the Service. */
     enum Reason {
-        /** No pool owns all addresses of the Service. */
+        /** No pool contains all IPs of the Service. */
         IP_NOT_ALLOWED("ipNotAllowed"),
         /** No endpoint can serve. */
         NO_ENDPOINTS("noEndpoints"),
-        /** No advertisement is for this pool and Service. */
+        /** No advertisement matches the pool and the Service. */
         NO_MATCHING_ADVERTISEMENT("noMatchingAdvertisement"),
         /** The Service shares its address and one of its advertisements has serviceSelectors. */
         SHARED_IP_WITH_SERVICE_SELECTOR("sharedIPWithServiceSelector"),
@@ -76,7 +76,7 @@ public sealed interface Decision {
             this.text = text;
         }
 
-        /** The word for logs and events. */
+        /** Returns the value used in logs and Events. */
         @Override
         public String toString() {
             return text;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The rules of behaviour 5 for one Service. Every speaker that has the same views comes to the same decision, whatever the order in
- * which it learnt of nodes and advertisements.
+ * Applies the rules of behaviour 5 to one Service. Speakers with the same inputs reach the same decision, in whatever
+ * order they learned of nodes and advertisements.
  */
 public final class Election {
     private final ServiceView service;
@@ -34,7 +34,7 @@ public final class Election {
                 new Exclusion.Scope(snapshot, advertisements, service::canServeFrom, snapshot.ownerOf(service.ips()));
     }
 
-    /** Decides with the pool that owns the Service's addresses now; nobody announces if there is none. */
+    /** Decides with the pool that currently contains the Service's IPs. Without one, no node announces the Service. */
     public static Decision decide(ServiceView service, Config config, NodeSnapshot snapshot, NodeOrder order) {
         Optional<Placement> placement = Placement.of(config, service.ips());
         return placement.isPresent()
@@ -56,7 +56,10 @@ public final class Election {
         return new Election(service, placement, snapshot).decide(order);
     }
 
-    /** Every node that is no candidate, under the first rule that excludes it, in the order of the rules and then of the names; also where one announces. */
+    /**
+     * Returns every excluded node under the first rule that excludes it, sorted by rule and name, even if there is a
+     * winner.
+     */
     public static List<Excluded> excluded(ServiceView service, Placement placement, NodeSnapshot snapshot) {
         return new Election(service, placement, snapshot).excluded();
     }
@@ -112,7 +115,7 @@ public final class Election {
         return false;
     }
 
-    /** For the person who wonders why there is no candidate. */
+    /** Explains to users why there is no candidate. */
     private List<Excluded> excluded() {
         Map<Exclusion, List<String>> nodesByRule = new EnumMap<>(Exclusion.class);
         for (String name : new TreeSet<>(snapshot.nodeNames())) {
@@ -140,7 +143,7 @@ public final class Election {
                 : precedence.rank(NodeOrder.hashed(order.ip(), eligible(candidates.names(), candidates)), candidates);
     }
 
-    /** The rules about the single Service; those that are the same for thousands are in the candidates. */
+    /** Applies the rules that depend on the individual Service. {@link Candidates} has applied the shared ones. */
     private List<String> eligible(Collection<String> names, Candidates candidates) {
         List<String> eligible = new ArrayList<>(names.size());
         for (String name : names) {

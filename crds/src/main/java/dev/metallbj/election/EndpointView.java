@@ -5,13 +5,12 @@ import java.util.Optional;
 /**
  * One endpoint of an EndpointSlice ({@code discovery.k8s.io/v1}).
  *
- * <p>{@code terminating} is left out on purpose: an endpoint that terminates and still serves counts, and one that does not serve does
- * not, whatever it says there.
+ * <p>{@code terminating} is omitted on purpose: only whether the endpoint serves matters.
  *
- * @param nodeName empty if the slice does not say
+ * @param nodeName empty if the slice names no node
  */
 public record EndpointView(Optional<String> nodeName, Condition ready, Condition serving) {
-    /** A condition of an endpoint; the API leaves out what is not known. */
+    /** An endpoint condition. The API omits a condition that is unknown. */
     public enum Condition {
         TRUE,
         FALSE,
@@ -23,7 +22,7 @@ public record EndpointView(Optional<String> nodeName, Condition ready, Condition
         return isReady() || serving == Condition.TRUE;
     }
 
-    /** Left out means ready, as the API defines it. */
+    /** The API defines an unset condition as ready. */
     public boolean isReady() {
         return ready != Condition.FALSE;
     }

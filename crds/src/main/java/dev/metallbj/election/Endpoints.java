@@ -4,14 +4,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What all EndpointSlices of a Service together mean for the election; much smaller than the endpoints themselves.
+ * A compact summary of a Service's EndpointSlices for the election.
  *
- * @param anyServing whether at least one endpoint can serve
- * @param servingNodes names of the nodes with an endpoint that can serve; some endpoints name no node
- * @param readyNodes those of them with one that is ready, not only still serving while it ends
+ * @param anyServing whether any endpoint can serve
+ * @param servingNodes the nodes with an endpoint that can serve; some endpoints name no node
+ * @param readyNodes those of them with an endpoint that is ready, rather than only serving while it terminates
  */
 public record Endpoints(boolean anyServing, Set<String> servingNodes, Set<String> readyNodes) {
-    /** Nothing can serve. */
+    /** No endpoint can serve. */
     public static final Endpoints NONE = new Endpoints(false, Set.of());
 
     public Endpoints {
@@ -19,12 +19,12 @@ public record Endpoints(boolean anyServing, Set<String> servingNodes, Set<String
         readyNodes = Set.copyOf(readyNodes);
     }
 
-    /** What can serve is ready. */
+    /** Creates a summary in which every serving endpoint is ready. */
     public Endpoints(boolean anyServing, Set<String> servingNodes) {
         this(anyServing, servingNodes, servingNodes);
     }
 
-    /** Sums up the endpoints of all slices of one Service. */
+    /** Summarizes the endpoints of all slices of one Service. */
     public static Endpoints of(Iterable<EndpointView> endpoints) {
         boolean anyServing = false;
         Set<String> nodes = new HashSet<>();

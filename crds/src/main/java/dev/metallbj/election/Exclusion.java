@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The rules by which a node is no candidate, in the order in which they are asked (behaviour 5.4). */
+/** The rules that exclude a node from the candidates, in the order in which they are checked (behaviour 5.4). */
 public enum Exclusion {
     NO_LIVE_SPEAKER(
             "no live speaker", "", (node, about) -> !about.nodes.members().isLive(node.name())),
@@ -33,11 +33,11 @@ public enum Exclusion {
                     && !about.nodes.isAnyUp(node.name(), Candidates.interfacesOf(node, about.advertisements)));
 
     /**
-     * What the rules look at beside the node.
+     * The rules' inputs other than the node.
      *
-     * @param advertisements that apply to the Service
-     * @param canServe whether traffic for the Service finds an endpoint on a node
-     * @param owner the node that has one of the Service's addresses itself
+     * @param advertisements those that apply to the Service
+     * @param canServe whether the Service's traffic finds an endpoint on a node
+     * @param owner the node whose own address is one of the Service's IPs
      */
     record Scope(
             NodeSnapshot nodes,
@@ -54,7 +54,7 @@ public enum Exclusion {
             return owner.isPresent() && !owner.get().equals(node);
         }
 
-        /** The first rule by which the node is no candidate, or empty if it is one. */
+        /** Returns the first rule that excludes the node; empty if it is a candidate. */
         Optional<Exclusion> of(NodeView node) {
             for (Exclusion rule : ALL) {
                 if (rule.test.excludes(node, this)) {
@@ -74,7 +74,7 @@ public enum Exclusion {
     private final String text;
     private final String remedy;
 
-    @SuppressWarnings("ImmutableEnumChecker") // none of the tests above has a state
+    @SuppressWarnings("ImmutableEnumChecker") // The tests above are stateless.
     private final Test test;
 
     Exclusion(String text, String remedy, Test test) {
@@ -83,12 +83,12 @@ public enum Exclusion {
         this.test = test;
     }
 
-    /** What a person may do about it, for events; empty where that is plain. */
+    /** Returns the suggested fix for Events; empty if it is obvious. */
     public String remedy() {
         return remedy;
     }
 
-    /** A phrase for events, to follow the names of nodes. */
+    /** Returns the phrase that follows the node names in an Event. */
     @Override
     public String toString() {
         return text;

@@ -3,26 +3,26 @@ package dev.metallbj.election;
 import java.util.HashSet;
 import java.util.Set;
 
-/** On which network interfaces of the winner an address is announced (behaviour 5.6). */
+/** The network interfaces on which the winner announces an IP (behaviour 5.6). */
 public sealed interface Interfaces {
-    /** On every interface that the speaker uses. */
+    /** Every interface that the speaker uses. */
     Interfaces ALL = new All();
 
-    /** On none. */
+    /** No interface. */
     Interfaces NONE = named(Set.of());
 
-    /** On these; none of them need exist. */
+    /** Returns the interfaces with these names, which need not exist. */
     static Interfaces named(Set<String> names) {
         return new Named(names);
     }
 
-    /** Whether the interface is one of them. Allocates nothing, so that the packet path may ask. */
+    /** Returns whether the interface is included. Does not allocate, so the capture threads may call it. */
     boolean contains(String name);
 
-    /** Whether an interface may be in both; all of them and none have nothing in common. */
+    /** Returns whether an interface can be in both sets. {@link #ALL} and {@link #NONE} do not intersect. */
     boolean meets(Interfaces other);
 
-    /** Those that are in one of both, as for an address of two Services. */
+    /** Returns the union, as needed for an IP that two Services share. */
     Interfaces union(Interfaces other);
 
     /** See {@link Interfaces#ALL}. */

@@ -4,26 +4,26 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The nodes whose speaker lives: alive or suspect in gossip (behaviour 5.4), or, where memberlist is switched off, by what the API says of its Pod.
+ * The nodes with a live speaker: alive or suspect in gossip (behaviour 5.4), or with a healthy Pod if gossip is off.
  */
 public sealed interface Members {
-    /** Memberlist is switched off, and nothing is known of the speakers' Pods: every node counts as live. */
+    /** Every node counts as live, because gossip is off and the speaker Pods are unknown. */
     Members EVERY_NODE = new EveryNode();
 
-    /** The nodes whose speakers are held for live; possibly none. */
+    /** Returns exactly these members; the set may be empty. */
     static Members of(Set<String> nodes) {
         return new Live(nodes);
     }
 
     boolean isLive(String node);
 
-    /** The same with one more, as when a speaker is met on the wire that gossip does not know (behaviour 7.3). */
+    /** Returns a copy with the node added, for example a speaker that is known only from its frames (behaviour 7.3). */
     Members with(String node);
 
-    /** The same with one less, as when a speaker is about to be missed. */
+    /** Returns a copy without the node, for example a speaker that is about to be declared dead. */
     Members without(String node);
 
-    /** Those that are named here and not live there; none where every node counts. */
+    /** Returns the members that are not live in {@code other}; empty if every node counts. */
     Set<String> missingIn(Members other);
 
     /** See {@link Members#EVERY_NODE}. */

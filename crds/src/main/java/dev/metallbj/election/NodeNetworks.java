@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The networks that any node is in, to be asked for those of an address. Immutable. */
+/** The subnets of all nodes, for looking up those that contain an IP. Immutable. */
 final class NodeNetworks {
     static final NodeNetworks NONE = new NodeNetworks(List.of());
 
@@ -39,7 +39,7 @@ final class NodeNetworks {
         return List.copyOf(lengths);
     }
 
-    /** What counts of an address. */
+    /** Returns the properties of the IP that matter in the election. */
     Kind of(IpAddress address) {
         List<NetworkDigest> networks = new ArrayList<>(1);
         for (int length : address.isV4() ? lengthsV4 : lengthsV6) {

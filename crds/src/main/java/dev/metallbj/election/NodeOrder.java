@@ -13,14 +13,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The nodes of the cluster in the order of {@code sha256(node + "#" + ip)} for one address (behaviour 5.5).
+ * The cluster's nodes sorted by {@code sha256(node + "#" + ip)} for one IP (behaviour 5.5).
  *
- * <p>The hashes are what makes an election dear, and depend on nothing but names and address. So whoever decides often keeps one of these
- * for each address and brings it up to date with {@link #over}: a changed node costs nothing then, and a new one a few hashes. Kept are the first
- * {@link #KEPT} names: what thousands of Services need of a thousand nodes, of which the first two are wanted, fits into memory.
+ * <p>Hashing is the expensive part of an election, and depends only on the names and the IP. Callers therefore keep one
+ * instance per IP and update it with {@link #over}, so that a changed node costs nothing and a new one a few hashes.
+ * Only the first {@link #KEPT} names are stored, so that thousands of Services with a thousand nodes fit in memory;
+ * usually only the first two are needed.
  */
 public final class NodeOrder {
-    /** Names; in clusters with no more nodes all of them. */
+    /** The maximum number of stored names. */
     static final int KEPT = 128;
 
     private final IpAddress ip;
@@ -43,7 +44,7 @@ public final class NodeOrder {
         return new NodeOrder(ip, nodes, ordered.subList(0, Math.min(KEPT, ordered.size())));
     }
 
-    /** These names in the order for the address; one hash for each. */
+    /** Returns the names sorted for the IP, at the cost of one hash each. */
     static List<String> hashed(IpAddress ip, Collection<String> nodes) {
         NodeHash hash = new NodeHash(ip);
         TreeMap<byte[], String> byHash = new TreeMap<>(Arrays::compareUnsigned);
@@ -53,7 +54,7 @@ public final class NodeOrder {
         return List.copyOf(byHash.values());
     }
 
-    /** The order of these nodes: this very object if they are the same ones, otherwise with a few hashes for each new one. */
+    /** Returns the order of these nodes. It is this object if they are unchanged; each new node costs a few hashes. */
     public NodeOrder over(Set<String> wanted) {
         if (wanted.equals(all)) {
             return this;
@@ -84,27 +85,27 @@ public final class NodeOrder {
         return ip;
     }
 
-    /** All names, the one with the lowest hash first; hashes them where they are not kept. */
+    /** Returns all names, lowest hash first. If not all are stored, they are hashed again. */
     public List<String> nodes() {
         return isWhole() ? first : hashed(ip, all);
     }
 
-    /** The same with all names kept. */
+    /** Returns the same order with all names stored. */
     public NodeOrder whole() {
         return isWhole() ? this : new NodeOrder(ip, all, nodes());
     }
 
-    /** The first of {@link #nodes}, as far as they are kept: some dozens at least, or all. */
+    /** Returns the stored start of {@link #nodes}: all names, or at least a few dozen. */
     List<String> first() {
         return first;
     }
 
-    /** Whether {@link #first} are all nodes. */
+    /** Returns whether {@link #first} contains all nodes. */
     boolean isWhole() {
         return first.size() == all.size();
     }
 
-    /** @param whole whether what comes after the last of the ordered ones is known: nothing */
+    /** @param whole whether {@code ordered} is complete, so that no unknown name follows its last entry */
     private void insert(List<String> ordered, List<String> fresh, boolean whole) {
         NodeHash hash = new NodeHash(ip);
         for (String node : fresh) {

@@ -6,29 +6,29 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * For which addresses a node's speaker can answer, by its own word.
+ * The IPs that a node's speaker reports it can announce.
  *
- * @param isStarting whether its Node has not been Ready yet since the speaker started
- * @param isWhole whether it has said everything; otherwise it counts as able to do all
- * @param places on its interfaces that are up
+ * @param isStarting whether its Node has not been Ready since the speaker started
+ * @param isWhole whether the report is complete; otherwise the node counts as able to announce everything
+ * @param places its interfaces that are up
  */
 public record NodeReach(boolean isStarting, boolean isWhole, List<Place> places) {
     /**
      * One interface.
      *
-     * @param interfaceName as advertisements name it
-     * @param families in which it answers
-     * @param networks that it is in
+     * @param interfaceName its name, as used in advertisements
+     * @param families the IP families for which it replies
+     * @param networks its subnets
      */
     public record Place(String interfaceName, Set<IpFamily> families, List<NetworkDigest> networks) {}
 
-    /** How well a node can answer for an address, the worst first. */
+    /** How well a node can announce an IP, from worst to best. */
     enum Fit {
-        /** Not at all. */
+        /** It cannot announce the IP. */
         NONE(0),
-        /** It can answer, but nobody knows whether anybody asks there. */
+        /** It can reply, but requests for the IP may not reach that interface. */
         ANSWERS(1),
-        /** On an interface in the address's network. */
+        /** It has an interface in the IP's subnet. */
         IN_NETWORK(2);
 
         private final int weight;
@@ -37,16 +37,16 @@ public record NodeReach(boolean isStarting, boolean isWhole, List<Place> places)
             this.weight = weight;
         }
 
-        /** For sums over the addresses of a Service. */
+        /** Returns the weight that is summed over a Service's IPs. */
         int weight() {
             return weight;
         }
     }
 
     /**
-     * What counts of an address here: that of all addresses of a pool is mostly the same.
+     * The properties of an IP that matter here. They are usually the same for a whole pool.
      *
-     * @param networks of the nodes' that it is in; mostly none or one
+     * @param networks the node subnets that contain the IP; usually none or one
      */
     record Kind(IpFamily family, List<NetworkDigest> networks) {}
 
@@ -54,12 +54,12 @@ public record NodeReach(boolean isStarting, boolean isWhole, List<Place> places)
         places = List.copyOf(places);
     }
 
-    /** The same node, which does not count as starting. */
+    /** Returns a copy that does not count as starting. */
     public NodeReach started() {
         return isStarting ? new NodeReach(false, isWhole, places) : this;
     }
 
-    /** @param allowed interfaces on which the address may be announced */
+    /** @param allowed the interfaces on which the IP may be announced */
     Fit fit(Kind address, Interfaces allowed) {
         if (!isWhole) {
             return address.networks.isEmpty() ? Fit.ANSWERS : Fit.IN_NETWORK;

@@ -15,20 +15,21 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
- * The nodes at one moment, with everything else that counts in the election of any Service. Made anew when a node, the members or a setting changes.
+ * The nodes at one moment, with all other election inputs that do not depend on the Service. It is recreated when a
+ * node, the membership or a setting changes.
  */
 public final class NodeSnapshot {
-    /** More different sets of advertisements than this are seldom, and looking through many would take longer than working one out. */
+    /** More distinct sets of advertisements are rare, and searching a longer cache would cost more than recomputing. */
     private static final int MOST_KNOWN = 32;
 
     /**
-     * What the API says of the nodes.
+     * The nodes according to the API.
      *
-     * @param owners of the nodes' own addresses
+     * @param owners the node of each Node address
      */
     private record Nodes(Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners) {}
 
-    /** What speakers say of their nodes, by node name; nothing of those that have not said it. */
+    /** The speakers' metadata by node name. Nodes that have published none are missing. */
     private record Said(Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks) {
         static final Said NOTHING = new Said(Map.of(), Map.of(), NodeNetworks.NONE);
     }
@@ -40,16 +41,16 @@ public final class NodeSnapshot {
     private final Said said;
     private final Set<Integer> servicesFirst;
 
-    /** Worked out so far; replaced as a whole, so that several threads may ask: at worst one of them works for nothing. */
+    /** A cache that is replaced as a whole, so that threads can share it. At worst, one of them repeats some work. */
     private volatile List<Candidates> known = List.of();
 
     /**
-     * All interfaces count as up until {@link #withInterfacesUp} says otherwise.
+     * Creates a snapshot in which all interfaces count as up; see {@link #withInterfacesUp}.
      *
-     * @param nodes all nodes of the cluster; their order does not matter
-     * @param members whose speakers live
+     * @param nodes all nodes of the cluster, in any order
+     * @param members the nodes with a live speaker
      * @param ignoreExcludeLabel {@code --ignore-exclude-lb}: {@link NodeView#EXCLUDE_LABEL} has no effect
-     * @param rules in force
+     * @param rules the rule set in use
      */
     public NodeSnapshot(Collection<NodeView> nodes, Members members, boolean ignoreExcludeLabel, RuleSet rules) {
         Map<String, NodeView> byName = HashMap.newHashMap(nodes.size());
@@ -57,7 +58,7 @@ public final class NodeSnapshot {
         for (NodeView node : nodes) {
             byName.put(node.name(), node);
             for (IpAddress address : node.addresses()) {
-                // Should two have it, all speakers name the same one.
+                // If two nodes have the same address, all speakers pick the same one.
                 owners.merge(address, node.name(), BinaryOperator.minBy(Comparator.naturalOrder()));
             }
         }
@@ -85,15 +86,15 @@ public final class NodeSnapshot {
         this.servicesFirst = servicesFirst;
     }
 
-    /** The same cluster with other members, as for the question who would win if a speaker met on the wire were live. */
+    /** Returns a copy with other members, for example to count a speaker that is known only from its frames as live. */
     public NodeSnapshot withMembers(Members other) {
         return new NodeSnapshot(nodes, other, ignoreExcludeLabel, rules, said, servicesFirst);
     }
 
     /**
-     * The same cluster, where these nodes say which of their interfaces they can announce on.
+     * Returns a copy with the interfaces on which each node reports it can announce.
      *
-     * @param up by node name; of a node that is not in it nothing is known, and all count as up
+     * @param up the interfaces by node name; all interfaces of a missing node count as up
      */
     public NodeSnapshot withInterfacesUp(Map<String, Interfaces> up) {
         Said more = new Said(Map.copyOf(up), said.reach, said.networks);
@@ -101,9 +102,9 @@ public final class NodeSnapshot {
     }
 
     /**
-     * The same cluster, where these nodes say for which addresses they can answer.
+     * Returns a copy with the IPs that each node reports it can announce.
      *
-     * @param reach by node name; as long as one candidate is missing, nobody's counts
+     * @param reach the reports by node name; all are ignored while any candidate is missing
      */
     public NodeSnapshot withReach(Map<String, NodeReach> reach) {
         Said more = new Said(said.up, Map.copyOf(reach), new NodeNetworks(reach.values()));
@@ -111,9 +112,9 @@ public final class NodeSnapshot {
     }
 
     /**
-     * The same cluster, where some addresses of nodes were a Service's before, and so are nobody's in particular.
+     * Returns a copy in which the Node addresses that a Service had first are not tied to their nodes.
      *
-     * @param digests of the addresses, as {@link NetworkDigest#of} gives them
+     * @param digests the addresses' digests, from {@link NetworkDigest#of}
      */
     public NodeSnapshot withServicesFirst(Set<Integer> digests) {
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, said, Set.copyOf(digests));
@@ -136,12 +137,14 @@ public final class NodeSnapshot {
         return Optional.ofNullable(nodes.byName.get(name));
     }
 
-    /** The addresses that nodes have themselves, whatever the rules. */
+    /** Returns the Nodes' own addresses, regardless of the rule set. */
     public Set<IpAddress> addressesOfNodes() {
         return nodes.owners.keySet();
     }
 
-    /** The node that alone may announce the address, because it has it itself; empty if there is none, or the rules do not ask. */
+    /**
+     * Returns the node that owns the address and alone may announce it; empty if none does or the rule set ignores it.
+     */
     public Optional<String> ownerOf(IpAddress address) {
         String owner = rules.addressesOfNodes() ? nodes.owners.get(address) : null;
         boolean isServices = owner != null
@@ -165,7 +168,7 @@ public final class NodeSnapshot {
         return Optional.ofNullable(said.reach.get(node));
     }
 
-    /** Who may announce Services to which these advertisements apply, and that have these addresses. */
+    /** Returns the candidates for Services with these advertisements and IPs. */
     Candidates candidates(List<L2Advertisement> advertisements, List<IpAddress> addresses) {
         List<Kind> kinds = rules.bestReachFirst()
                 ? addresses.stream().map(said.networks::of).toList()

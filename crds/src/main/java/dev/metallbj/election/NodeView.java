@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the election knows of a node.
+ * The Node fields that the election uses.
  *
- * @param name of the Node object
- * @param labels of the Node object
- * @param networkUnavailable whether the condition {@code NetworkUnavailable} is {@code True}; {@code Unknown} or none is not
- * @param unschedulable {@code spec.unschedulable}: the node is cordoned; classic rules do not look at it
- * @param addresses its own, by which Kubernetes knows it: the first {@code InternalIP} of each family. Some cloud providers list those of load
- *     balancers after them
+ * @param name the Node's name
+ * @param labels the Node's labels
+ * @param networkUnavailable whether the {@code NetworkUnavailable} condition is {@code True}
+ * @param unschedulable {@code spec.unschedulable}: the node is cordoned. The classic rules ignore it
+ * @param addresses the first {@code InternalIP} of each family. Some cloud providers list load balancer IPs after them
  */
 public record NodeView(
         String name,

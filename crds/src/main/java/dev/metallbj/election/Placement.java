@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pool that owns a Service's addresses, with the advertisements that apply to it.
+ * The pool that contains a Service's IPs, with its advertisements.
  *
- * <p>A value of its own, because an address that is announced stays announced with its last placement when the pool vanishes (behaviour 6.8).
+ * <p>It is a separate value because an announced IP keeps its last placement when the pool is deleted (behaviour 6.8).
  *
- * @param pool name of the pool
- * @param advertisements that select the pool, each once
+ * @param pool the pool's name
+ * @param advertisements those that select the pool, without duplicates
  */
 public record Placement(String pool, List<L2Advertisement> advertisements) {
     public Placement {
         advertisements = List.copyOf(advertisements);
     }
 
-    /** The placement of addresses that one pool owns all of, or empty if there is no such pool. */
+    /** Returns the placement of the IPs; empty if no single pool contains them all. */
     public static Optional<Placement> of(Config config, List<IpAddress> ips) {
         Optional<Pool> pool = config.poolOf(ips.getFirst());
         if (pool.isEmpty()) {

@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** How the candidates of a single Service rank, beside what {@link Candidates} knows for thousands: by its endpoints and its home (rule set 3). */
+/**
+ * Ranks candidates by the criteria that depend on the individual Service: its endpoints and its home node (rule set 3).
+ * {@link Candidates} has the shared criteria.
+ */
 final class Precedence {
     private final Endpoints endpoints;
     private final boolean looksAtReady;
@@ -20,7 +23,7 @@ final class Precedence {
         this.home = rules.homes() ? service.home() : Optional.empty();
     }
 
-    /** These names, and the home. */
+    /** Returns the names with the home node added. */
     List<String> withHome(List<String> names) {
         if (home.isEmpty() || names.contains(home.get().name())) {
             return names;
@@ -31,9 +34,9 @@ final class Precedence {
     }
 
     /**
-     * Those before whom none can rank by these rules, in their order.
+     * Returns, in order, the nodes that no other can outrank by these rules.
      *
-     * @param names of equal scores, in the order of their hashes but for the home
+     * @param names nodes with equal scores, in hash order except for the home node
      */
     List<String> leading(List<String> names) {
         List<String> leading = new ArrayList<>(names);
@@ -44,9 +47,9 @@ final class Precedence {
         return leading;
     }
 
-    /** All of these names in their order; they come in that of their hashes. */
+    /** Returns the full ranking of the names, which must be in hash order. */
     List<String> rank(List<String> names, Candidates candidates) {
-        // From the rule that counts least to the one that counts most: each leaves equals as they are.
+        // The sorts are stable, and run from the least to the most significant rule.
         List<String> ranking = new ArrayList<>(names);
         homeFirst(ranking);
         candidates.sort(ranking);

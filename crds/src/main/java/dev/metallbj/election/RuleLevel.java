@@ -7,24 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * All rules in one line, the oldest lowest: from 1 on our numbered sets, below them the classic ones, which share the number 0 (behaviour 5, rule sets).
+ * Orders all rule sets on one scale, oldest lowest. Levels from 1 are the numbered sets. The levels below are the
+ * classic variants, which all have the number 0 (behaviour 5, rule sets).
  */
 final class RuleLevel {
-    /** Of MetalLB up to 0.15.x. */
+    /** MetalLB up to 0.15.x. */
     static final int UP_TO_0_15 = -2;
 
-    /** Of MetalLB 0.16.0 and 0.16.1. */
+    /** MetalLB 0.16.0 and 0.16.1. */
     static final int UP_TO_0_16_1 = -1;
 
-    /** Of all later versions. */
+    /** All later MetalLB versions. */
     static final int LATER = 0;
 
-    /**
-     * What a text that names no version stands for: none at all, {@code latest}, a commit. It is the newest release when this was written.
-     */
+    /** The level of a tag without a version (empty, {@code latest} or a commit): the newest known release. */
     static final int UNKNOWN = UP_TO_0_16_1;
 
-    /** Two or three numbers, then whatever a distributor adds. More than six digits are no part of a version. */
+    /** Two or three numbers of at most six digits, followed by any distributor suffix. */
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,6})\\.(\\d{1,6})(?:\\.(\\d{1,6}))?(?:[-+._].*)?");
 
     /** The tag of images built from MetalLB's main branch, which is later than every release named above. */
@@ -32,7 +31,7 @@ final class RuleLevel {
 
     private RuleLevel() {}
 
-    /** The highest that a speaker knows. */
+    /** Returns the highest level that a speaker supports. */
     static int knownBy(Peer peer) {
         return switch (peer) {
             case Ours ours -> ours.newest();
@@ -41,9 +40,10 @@ final class RuleLevel {
     }
 
     /**
-     * That of a MetalLB speaker: {@code v0.16.1}, {@code 0.15.3-debian}, {@code 0.14}; a missing third number is 0.
+     * Returns the level of a MetalLB version such as {@code v0.16.1}, {@code 0.15.3-debian} or {@code 0.14}. A missing
+     * third number is 0.
      *
-     * @param text of a label or image tag; may be empty
+     * @param text a label value or image tag; may be empty
      */
     static int ofVersion(String text) {
         Matcher matcher = VERSION.matcher(text);
@@ -60,7 +60,7 @@ final class RuleLevel {
         return isKnown ? UP_TO_0_16_1 : LATER;
     }
 
-    /** The number that the others are told; 0 = classic. */
+    /** Returns the rule set number to gossip; 0 is classic. */
     static int number(int level) {
         return Math.max(level, 0);
     }
@@ -77,7 +77,9 @@ final class RuleLevel {
         };
     }
 
-    /** Lowers to a number. Which original the others remember is not told, so it counts as one of unknown version. */
+    /**
+     * Caps a level at a rule set number. Gossip does not carry the MetalLB version behind 0, so that counts as unknown.
+     */
     static int atMost(int number, int level) {
         if (number(level) <= number) {
             return level;

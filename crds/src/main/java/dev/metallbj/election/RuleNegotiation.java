@@ -6,56 +6,57 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which rules a speaker uses, so that every mixture of speakers computes one winner (behaviour 5, rule sets): the highest that all live
- * speakers know. A lower set is entered at once, and left 10 s after the last speaker that needed it is gone. A newcomer missed why the
- * others use what they use, so for its first 10 s it uses nothing higher than they do.
+ * Selects the highest rule set that all live speakers support, so that mixed versions elect the same winner (behaviour
+ * 5, rule sets). A lower set applies immediately, and until 10 s after the last speaker that needed it is gone. A new
+ * speaker does not know that history, so for its first 10 s it uses no higher set than its peers.
  *
- * <p>Remembers who was there; one thread, time is an argument: monotonic nanoseconds, of any sign.
+ * <p>Not thread-safe. Times are passed in as monotonic nanoseconds, which may be negative.
  */
 public final class RuleNegotiation {
     /** Number of the newest rule set: {@link RuleSet#SET_4}. */
     public static final int NEWEST = 4;
 
-    /** In {@link InForce#askAgain}: only when the speakers change. */
+    /** The value of {@link InForce#askAgain} when only a membership change can change the result. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Memberlist is switched off: nobody knows who else announces, so these hold whatever happens. */
+    /** The fixed result without gossip, when a speaker cannot know the other speakers' versions. */
     public static final InForce OFF = new InForce(RuleSet.CLASSIC, 0, NEVER);
 
     static final long HOLD_NANOS = 10_000_000_000L;
 
-    /** Another live speaker, as far as rules go. */
+    /** The rule sets of another live speaker. */
     public sealed interface Peer {}
 
     /**
-     * One of ours.
+     * A speaker of this project.
      *
-     * @param newest number of the newest rule set it knows, at least 1
-     * @param inUse number of the one it uses, 0 = classic
+     * @param newest the highest rule set that it supports, at least 1
+     * @param inUse the rule set that it uses; 0 is classic
      */
     public record Ours(int newest, int inUse) implements Peer {}
 
     /**
      * A MetalLB speaker.
      *
-     * @param version of its program as its Pod tells, for example {@code v0.16.1}; empty or unreadable = 0.16.1
+     * @param version its Pod's version, for example {@code v0.16.1}. An empty or unparsable one counts as 0.16.1
      */
     public record Original(String version) implements Peer {}
 
     /**
-     * What holds now.
+     * The result of the negotiation.
      *
-     * @param number of the rule set in use, to be told to the others; 0 = classic
-     * @param askAgain monotonic nanoseconds when something may change by itself, or {@link #NEVER}
+     * @param number the rule set number to gossip; 0 is classic
+     * @param askAgain when the result may change without a membership change, in monotonic nanoseconds, or
+     *     {@link #NEVER}
      */
     public record InForce(RuleSet rules, int number, long askAgain) {}
 
     private final int newest;
 
-    /** Levels below our own that somebody live needs now. */
+    /** The levels below this speaker's own that a live speaker needs. */
     private Set<Integer> needed = Set.of();
 
-    /** Levels that somebody needed in the last 10 s and nobody does now, with the time since when. */
+    /** The levels that were needed within the last 10 s, with the time at which each stopped being needed. */
     private final Map<Integer, Long> left = new HashMap<>();
 
     private final Joining joining = new Joining();
@@ -64,17 +65,17 @@ public final class RuleNegotiation {
         this(NEWEST);
     }
 
-    /** A speaker of another version, for tests of mixtures. */
+    /** Creates the negotiation of another speaker version, for mixed-version tests. */
     public RuleNegotiation(int newest) {
         this.newest = newest;
     }
 
     /**
-     * Takes in who is live, and decides.
+     * Returns the rule set for the given live speakers.
      *
-     * @param now not earlier than in the call before
-     * @param joinedAt when this speaker joined, or found out that it is alone; again after a time without network
-     * @param live the other live speakers by node; empty before anybody was met
+     * @param now not earlier than in the previous call
+     * @param joinedAt when this speaker last joined, or found that it is alone
+     * @param live the other live speakers by node; empty before the first contact
      */
     public InForce decide(long now, long joinedAt, Map<String, Peer> live) {
         remember(now, live);
@@ -111,8 +112,8 @@ public final class RuleNegotiation {
     }
 
     /**
-     * What the others use while this speaker is new: the lowest number counts. But who is seen to go up has waited for the 10 s of which
-     * this speaker knows nothing, and is followed; otherwise two newcomers would keep each other down while everybody else has gone on.
+     * Tracks the peers' rule sets while this speaker is new. The lowest one applies, unless a peer is seen to move up:
+     * that peer has waited out the 10 s and is followed. Otherwise two new speakers would hold each other back.
      */
     private static final class Joining {
         private final Map<String, Integer> seen = new HashMap<>();

@@ -1,31 +1,31 @@
 package dev.metallbj.election;
 
 /**
- * Which rules of the election are in force; all live speakers of a segment must use the same (behaviour 5, rule sets). {@link RuleNegotiation}
- * says which. From the oldest to the newest: each has the rules of the one before it, and some more.
+ * A version of the election rules. All live speakers must use the same one, which {@link RuleNegotiation} selects
+ * (behaviour 5, rule sets). The constants are ordered by age, and each extends the previous one.
  */
 public enum RuleSet {
-    /** Beside a MetalLB speaker of 0.15.x or older: only nodes, interfaces and hashes count. */
+    /** For groups with MetalLB 0.15.x or older: only nodes, interfaces and hashes count. */
     CLASSIC_0_15,
 
-    /** Beside a MetalLB speaker of 0.16.0 or 0.16.1: {@code serviceSelectors} of advertisements count too. */
+    /** For groups with MetalLB 0.16.0 or 0.16.1: advertisements' {@code serviceSelectors} also count. */
     CLASSIC_0_16,
 
-    /** As MetalLB has it after 0.16.1, with preferences for nodes; also when memberlist is switched off. */
+    /** The rules of MetalLB after 0.16.1, with node preferences. Also used if gossip is off. */
     CLASSIC,
 
-    /** Rule set 1, of the speakers of version 0.1.0. */
+    /** Rule set 1, introduced in version 0.1.0. */
     SET_1,
 
-    /** Rule set 2: who can answer comes first. */
+    /** Rule set 2: nodes that are better able to announce the IPs rank first. */
     SET_2,
 
-    /** Rule set 3: an address moves only when its node goes. */
+    /** Rule set 3: an IP moves only when its node can no longer announce it. */
     SET_3,
     /** Rule set 4, the newest: ownership is checked continuously on the network. */
     SET_4;
 
-    /** {@code serviceSelectors} of advertisements are looked at. */
+    /** Whether advertisements' {@code serviceSelectors} apply. */
     boolean serviceSelectors() {
         return compareTo(CLASSIC_0_16) >= 0;
     }
@@ -46,37 +46,40 @@ public enum RuleSet {
     }
 
     /**
-     * An address of several Services is announced only by the winner of the first of them, by namespace and then name, that has one. Elections are
-     * about single Services, so whoever puts them together has to see to it.
+     * A shared IP is announced only by the winner of the first of its Services, by namespace and name, that has one. An
+     * election covers a single Service, so the caller must enforce this.
      */
     public boolean firstServiceDecides() {
         return compareTo(SET_1) >= 0;
     }
 
-    /** A node none of whose allowed interfaces is up is no candidate; of a node that does not say which are, all count as up. */
+    /** A node is excluded if none of its allowed interfaces is up. If it does not report them, all count as up. */
     boolean interfacesUp() {
         return compareTo(SET_1) >= 0;
     }
 
     /**
-     * First come the nodes with an interface in the network of the Service's address, then those that have been Ready since their speaker started, then
-     * those that can answer for more of the Service's addresses: all this before cordon, preference and hash.
+     * Nodes rank first by having an interface in the IP's subnet, then by having been Ready since their speaker
+     * started, then by how many of the Service's IPs they can announce. These precede cordoning, preference and hash.
      */
     boolean bestReachFirst() {
         return compareTo(SET_2) >= 0;
     }
 
-    /** An address that a Node has is announced by this node's speaker only. */
+    /** A Node's own address is announced only by that node. */
     boolean addressesOfNodes() {
         return compareTo(SET_2) >= 0;
     }
 
-    /** Under {@code externalTrafficPolicy: Local} a node whose endpoints are all ending counts only when no node has a ready one. */
+    /**
+     * With {@code externalTrafficPolicy: Local}, a node with only terminating endpoints counts only if no node has a
+     * ready one.
+     */
     public boolean readyEndpointsFirst() {
         return compareTo(SET_3) >= 0;
     }
 
-    /** The home of a Service's addresses ranks before the hash. */
+    /** A Service's home node ranks ahead of the hash. */
     public boolean homes() {
         return compareTo(SET_3) >= 0;
     }
@@ -86,12 +89,12 @@ public enum RuleSet {
         return compareTo(SET_4) >= 0;
     }
 
-    /** While a node lives and its speaker does not, another speaker answers in its name. */
+    /** While a node is up and its speaker is down, another speaker replies on its behalf. */
     public boolean standsIn() {
         return compareTo(SET_3) >= 0;
     }
 
-    /** The wire is asked before an address of a dead node is taken over, and for other machines that have it (behaviour 7). */
+    /** Speakers probe an IP before they take it over from a dead node, and probe for conflicts (behaviour 7). */
     public boolean wireCheck() {
         return compareTo(SET_1) >= 0;
     }

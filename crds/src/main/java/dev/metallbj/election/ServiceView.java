@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the election knows of a Service that has an address.
+ * The fields that the election uses from a Service that has an IP.
  *
- * @param namespace of the Service
- * @param name of the Service
- * @param labels of the Service
+ * @param namespace the Service's namespace
+ * @param name the Service's name
+ * @param labels the Service's labels
  * @param trafficPolicy {@code spec.externalTrafficPolicy}
- * @param sharesIp whether it has the annotation {@code allow-shared-ip} under either prefix, an empty value included
- * @param ips {@code status.loadBalancer.ingress[].ip} in this order, at least one; the first decides
- * @param endpoints of all its slices
- * @param home of its addresses, if one is named
+ * @param sharesIp whether it has the {@code allow-shared-ip} annotation under either prefix, even with an empty value
+ * @param ips {@code status.loadBalancer.ingress[].ip} in order; never empty. The first one determines the hash
+ * @param endpoints the summary of all its EndpointSlices
+ * @param home its home node, if it has one
  */
 public record ServiceView(
         String namespace,
@@ -35,7 +35,7 @@ public record ServiceView(
         LOCAL
     }
 
-    /** @throws IllegalArgumentException if there is no address: nothing could be announced */
+    /** @throws IllegalArgumentException if there is no IP to announce */
     public ServiceView {
         labels = Map.copyOf(labels);
         ips = List.copyOf(ips);
@@ -44,14 +44,14 @@ public record ServiceView(
         }
     }
 
-    /** The same Service as if traffic for it could arrive anywhere. */
+    /** Returns a copy for which every node can serve traffic. */
     public ServiceView fromAnywhere() {
         return trafficPolicy == TrafficPolicy.CLUSTER
                 ? this
                 : new ServiceView(namespace, name, labels, TrafficPolicy.CLUSTER, sharesIp, ips, endpoints, home);
     }
 
-    /** One whose addresses have no home. */
+    /** Creates a view without a home node. */
     public ServiceView(
             String namespace,
             String name,
@@ -63,12 +63,12 @@ public record ServiceView(
         this(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, Optional.empty());
     }
 
-    /** The same with another home. */
+    /** Returns a copy with another home node. */
     public ServiceView withHome(Optional<HomeNode> other) {
         return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, other);
     }
 
-    /** The same with other endpoints. */
+    /** Returns a copy with other endpoints. */
     public ServiceView withEndpoints(Endpoints other) {
         return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, other, home);
     }
@@ -78,7 +78,7 @@ public record ServiceView(
         return ips.getFirst();
     }
 
-    /** Whether traffic that arrives at the node finds an endpoint: under {@link TrafficPolicy#LOCAL} only where one can serve. */
+    /** Returns whether traffic at the node finds an endpoint. {@link TrafficPolicy#LOCAL} requires a local one. */
     public boolean canServeFrom(String node) {
         return trafficPolicy == TrafficPolicy.CLUSTER
                 || endpoints.servingNodes().contains(node);

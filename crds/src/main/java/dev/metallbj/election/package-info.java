@@ -1,9 +1,10 @@
 /**
- * Who announces the addresses of a Service: the same answer on every speaker, without any coordination.
+ * Elects the node that announces a Service's IPs. Every speaker computes the same result without coordination.
  *
- * <p>Owns: the rules of candidacy, their order, the ranking, the interfaces. Pure: views in, a {@link
- * dev.metallbj.election.Decision} out; no I/O, no clock, no randomness, no logging. All values are immutable and may be shared;
- * any thread may call: speakers decide by it, the controller explains and foretells by it. Must not know: where the views come from, gossip, packets. Source: behaviour 5.
+ * <p>This package defines the candidates, their ranking and their interfaces. It is pure: it takes views and returns a
+ * {@link dev.metallbj.election.Decision}, with no I/O, clock, randomness or logging. Values are immutable and
+ * thread-safe. Speakers use it to decide, and the controller to explain and predict. It must not depend on the source
+ * of the views, on gossip or on frames. See behaviour 5.
  */
 @NullMarked
 package dev.metallbj.election;

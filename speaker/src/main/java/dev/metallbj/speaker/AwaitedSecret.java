@@ -12,23 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Secret that encrypts gossip, read from the API server while it is not mounted. In a new installation the controller makes it seconds after
- * the speakers have started; the kubelet would look for it again only after ever longer pauses.
+ * Reads the gossip Secret from the API server if it is not mounted yet. In a new installation, the controller creates
+ * it seconds after the speakers start, and the kubelet would retry the mount only with increasing backoff.
  */
 final class AwaitedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(AwaitedSecret.class);
     private static final String KEY = "secretkey";
     private static final Duration PAUSE = Duration.ofMillis(500);
-    /** Shorter than the chart's startup probe gives a speaker, so that the reason is in its log. */
+    /** Shorter than the chart's startup probe allows, so that the speaker can log the reason. */
     private static final Duration LIMIT = Duration.ofSeconds(100);
 
     private AwaitedSecret() {}
 
     /**
-     * Waits for it, for up to 100 s.
+     * Waits up to 100 s for the Secret.
      *
-     * @return what it holds
-     * @throws StartupException if it cannot be read by then; the message says why
+     * @return its content
+     * @throws StartupException with the reason, if it cannot be read in time
      */
     static byte[] await(KubernetesClient client, String namespace, String name) throws StartupException {
         long end = System.nanoTime() + LIMIT.toNanos();

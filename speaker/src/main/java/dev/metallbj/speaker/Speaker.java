@@ -58,24 +58,27 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The speaker's {@code main}: reads the flags, wires the parts by hand and lets them run until SIGTERM. */
+/** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
     private static final String PROGRAM = "metallb-speaker";
 
     /**
-     * Other speakers take over within this time, or not at all. Without CPU limits they need milliseconds; within 100m CPU the first takeover of a speaker
-     * was seen to take 1.3 s.
+     * How long to wait for other speakers to take over. They need milliseconds without a CPU limit, but a first
+     * takeover with a 100m limit has taken 1.3 s.
      */
     private static final long HAND_OVER_MILLIS = 2_500;
 
-    /** Within this time the API server has told that this Pod is deleted, or it is stopped for another reason. Within a CPU quota up to three times as long. */
+    /**
+     * How long to wait for the API server to report this Pod's deletion. Otherwise the speaker is being stopped for
+     * another reason. CPU throttling can triple the wait.
+     */
     private static final long REPLACED_MILLIS = 300;
 
-    /** Everybody is told that this speaker goes; those who were not are told by others. */
+    /** How long to spend notifying the members that this speaker leaves. The rest learn it through gossip. */
     private static final long LEAVE_MILLIS = 300;
 
-    /** A stop that takes longer than this is cut off; with what follows it fits the 5 s that the chart gives a speaker. */
+    /** The shutdown timeout. Together with the later steps, it fits the chart's termination grace period of 5 s. */
     private static final long STOP_MILLIS = 3_500;
 
     private Speaker() {}
@@ -94,8 +97,7 @@ public final class Speaker {
         Optional<IpAddress> bindAddress = flags.get(SpeakerFlags.ML_BIND_ADDRESS);
         Metrics metrics = new Metrics();
         metrics.withProcess("speaker", version());
-        // Before all that takes its time: with a small part of a CPU the rest of the start is longer than the kubelet
-        // waits for the first sign of life.
+        // Health checks start first. With a low CPU limit, the rest of startup takes longer than the kubelet waits.
         Health health = new Health();
         Health.Condition ready = health.condition("announcer", "not started");
         Startup startup = new Startup(health);
@@ -208,10 +210,11 @@ public final class Speaker {
                 reports::dataPath,
                 metrics);
 
-        // From the outside in: a port that is taken is said first; the caches, which wake everything up, come last.
+        // Listeners start first, so that a port conflict is reported early. The caches, which trigger all work, start
+        // last.
         MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
         links.start();
-        neighbours.get(); // the first look loads what it needs, which must not happen in the loop
+        neighbours.get(); // The first read loads classes, which must not delay the loop.
         loop.start();
         agent.ifPresent(MemberlistGossip::start);
         if (flags.get(SpeakerFlags.BGP)) {
@@ -284,7 +287,7 @@ public final class Speaker {
         return Objects.requireNonNullElse(Speaker.class.getPackage().getImplementationVersion(), "development");
     }
 
-    /** The JVM would exit with 143 after SIGTERM; a speaker that was asked to stop and did so exits with 0. */
+    /** Makes a clean shutdown exit with 0. The JVM would otherwise exit with 143 after SIGTERM. */
     private static void onTermination(Runnable stop) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

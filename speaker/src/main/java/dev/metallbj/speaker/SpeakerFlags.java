@@ -21,13 +21,13 @@ final class SpeakerFlags {
         REFUSE
     }
 
-    /** What routers are told about a cordoned node. */
+    /** What is advertised to routers for a cordoned node. */
     enum OnCordon {
         DEPREFER,
         IGNORE
     }
 
-    /** An IP address, or empty text for none. */
+    /** An IP address, or the empty string for none. */
     private static final ValueType<Optional<IpAddress>> ADDRESS_OR_NONE = new ValueType<>(
             "ADDRESS",
             "an IP address",
@@ -35,7 +35,7 @@ final class SpeakerFlags {
             address -> address.map(IpAddress::toString).orElse(""),
             false);
 
-    /** Checked here, because the API server would refuse it again and again while the speaker waits. */
+    /** Validated here, because the API server would keep rejecting an invalid selector while the speaker waits. */
     private static final ValueType<String> SELECTOR = new ValueType<>(
             "SELECTOR",
             "a label selector such as app=metallb,component in (speaker)",

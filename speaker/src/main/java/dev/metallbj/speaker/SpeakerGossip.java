@@ -24,7 +24,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the gossip of a speaker from its flags and files, and connects it. */
+/** Creates the speaker's gossip from its flags and files, and connects it to the caches. */
 final class SpeakerGossip {
     private static final Logger LOG = LoggerFactory.getLogger(SpeakerGossip.class);
 
@@ -32,10 +32,10 @@ final class SpeakerGossip {
     private final List<String> fileProblems = new ArrayList<>();
 
     /**
-     * Reads the files. Waits for the secret while it is neither mounted nor in the API: the controller makes it when both are installed.
+     * Reads the files. If the secret is neither mounted nor in the API, waits for the controller to create it.
      *
-     * @param client that reads the Secret
-     * @throws StartupException if the secret that the flags name cannot be read
+     * @param client reads the Secret
+     * @throws StartupException if the configured secret cannot be read
      */
     SpeakerGossip(Arguments flags, KubernetesClient client, String namespace) throws StartupException {
         Path file = Path.of(flags.get(SpeakerFlags.ML_CONFIG_FILE));
@@ -50,7 +50,7 @@ final class SpeakerGossip {
         }
     }
 
-    /** Gossip, which waits for its start; it is told of the speaker Pods and nodes that {@code cluster} finds. */
+    /** Returns the gossip, not yet started. It is notified of the speaker Pods and nodes in {@code cluster}. */
     MemberlistGossip connect(
             Arguments flags,
             IpAddress bindAddress,

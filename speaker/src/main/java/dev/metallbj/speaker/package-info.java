@@ -1,7 +1,7 @@
 /**
- * The program that answers ARP for the addresses of Services on the node that the election chose.
+ * The speaker, which announces Service IPs from the nodes.
  *
- * <p>Owns: {@code main}, the flags, and the wiring of the packages below, which do the work. Source: behaviour 8.
+ * <p>This package has {@code main} and the flags, and connects the subpackages that do the work. See behaviour 8.
  */
 @NullMarked
 package dev.metallbj.speaker;

@@ -4,39 +4,41 @@ import dev.metallbj.config.Cidr;
 import java.util.List;
 
 /**
- * The kernel's filter: ARP about addresses that may be ours, and nothing else, so that foreign noise costs no user-space CPU. Pure.
+ * Builds the kernel filter that passes only ARP about IPs in the pools, so that other traffic costs no user-space CPU.
+ * Pure.
  *
- * <p>Both the target (questions) and the sender (claims) are looked at. Changing a live filter loses what arrives in about 40 µs. So it names the
- * prefixes of pools, not single addresses, and answers to our own questions pass whatever they are about. Long lists make libpcap filter in user space.
+ * <p>It matches both the target (requests) and the sender (claims). Replacing a live filter loses about 40 µs of
+ * frames, so the filter lists pool prefixes instead of single IPs, and always passes replies to probes. If the list is
+ * too long, libpcap filters in user space.
  */
 final class ArpFilter {
-    /** Most prefixes in a filter; libpcap gives up kernel filtering somewhere between 2,000 and 5,000 comparisons. */
+    /** The maximum number of prefixes. libpcap stops filtering in the kernel between 2,000 and 5,000 comparisons. */
     static final int MAX_PREFIXES = 256;
 
     // Offsets in an ARP packet for IPv4 over Ethernet (RFC 826).
     private static final String SENDER = "arp[14:4]";
     private static final String TARGET = "arp[24:4]";
 
-    // We ask from nobody's address (RFC 5227 section 2.1.1), and that is where the answer goes.
+    // Probes are sent from 0.0.0.0 (RFC 5227 section 2.1.1), so that is the target of their replies.
     private static final String ANSWERS = "arp[6:2] = 2 and arp[24:4] = 0";
 
     private ArpFilter() {}
 
     /**
-     * The expression in pcap-filter(7) syntax.
+     * Returns the expression in pcap-filter(7) syntax.
      *
-     * @param prefixes IPv4, at most {@link #MAX_PREFIXES}; none = nothing passes
+     * @param prefixes at most {@link #MAX_PREFIXES} IPv4 prefixes; if empty, nothing passes
      */
     static String expression(List<Cidr> prefixes) {
         if (prefixes.isEmpty()) {
-            return "arp and less 1"; // libpcap refuses an expression that it can see to be always false
+            return "arp and less 1"; // libpcap rejects an expression that it can prove to be always false.
         }
         StringBuilder filter = new StringBuilder("arp and ((").append(ANSWERS).append(") or ");
         appendAny(filter, TARGET, prefixes);
         filter.append(" or ");
         appendAny(filter, SENDER, prefixes);
-        // No `not vlan`: VLAN 0 is none, and what else has a tag is dropped and counted by the answerer (behaviour 12).
-        // The filter sees frames without their tags, which the kernel has taken out and libpcap puts back.
+        // There is no `not vlan`: VLAN 0 counts as untagged, and FrameAnswerer drops and counts other tagged frames
+        // (behaviour 12). The filter sees frames without tags, which the kernel strips and libpcap restores.
         return filter.append(')').toString();
     }
 

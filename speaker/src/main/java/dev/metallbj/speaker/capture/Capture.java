@@ -14,15 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One interface open for one protocol: a libpcap handle, and the thread that hands its frames to an {@link FrameAnswerer}. pcap4j itself makes a few objects per frame.
+ * A capture of one protocol on one interface: a libpcap handle, and the thread that passes its frames to a
+ * {@link FrameAnswerer}. pcap4j allocates a few objects per frame.
  *
- * <p>Opened, changed and closed by the announcer's loop thread.
+ * <p>The announcer's loop thread opens, changes and closes it.
  */
 final class Capture {
     private static final Logger LOG = LoggerFactory.getLogger(Capture.class);
 
     private static final int BUFFER_BYTES = 256 * 1024;
-    // Delivery is immediate all the same, and so is the end of the loop; a short timeout would only cost idle CPU.
+    // This delays neither delivery nor the end of the loop. A shorter timeout would only use CPU while idle.
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final int STACK_BYTES = 256 * 1024;
     private static final int FOREVER = -1;
@@ -49,11 +50,11 @@ final class Capture {
     }
 
     /**
-     * Opens the interface and begins to answer.
+     * Opens the interface and starts replying.
      *
-     * @param link carries the protocol's family
-     * @param filter as {@link Protocol#filter} makes it
-     * @throws PcapNativeException when it is down, gone or may not be opened; the message is libpcap's
+     * @param link an interface that supports the protocol's IP family
+     * @param filter an expression from {@link Protocol#filter}
+     * @throws PcapNativeException with libpcap's message, if the interface is down or removed, or access is denied
      */
     static Capture open(Protocol protocol, Link link, String filter, Wiring wiring) throws PcapNativeException {
         PcapHandle handle = new PcapHandle.Builder(link.name())
@@ -75,15 +76,15 @@ final class Capture {
         return capture;
     }
 
-    /** The interface has this name and these addresses now; the handle stays bound to it by its index. */
+    /** Updates the interface's name and addresses. The handle stays bound to its index. */
     void identify(Link link) {
         answerer.identify(protocol.responder(link));
     }
 
     /**
-     * Changes the kernel's filter if it differs: frames of about 40 µs are lost meanwhile.
+     * Replaces the kernel filter if it differs, which loses about 40 µs of frames.
      *
-     * @throws PcapNativeException if refused
+     * @throws PcapNativeException if the filter is rejected
      */
     void filter(String expression) throws PcapNativeException, NotOpenException {
         if (!expression.equals(filter)) {
@@ -92,15 +93,15 @@ final class Capture {
         }
     }
 
-    /** Whether the loop has ended by itself: the interface is gone. */
+    /** Returns whether the loop has ended unexpectedly, because the interface is gone. */
     boolean hasFailed() {
         return failed;
     }
 
     /**
-     * Sends one frame; safe beside the capture thread.
+     * Sends one frame. Safe to call while the capture thread runs.
      *
-     * @return whether the kernel took it
+     * @return whether the kernel accepted the frame
      */
     boolean send(byte[] frame, int length) {
         try {
@@ -112,7 +113,7 @@ final class Capture {
         }
     }
 
-    /** Ends the loop, waits for its thread and frees the handle, in this order: closing under a running loop hangs. */
+    /** Ends the loop, joins its thread and then frees the handle. Closing the handle of a running loop hangs. */
     void close() {
         closing = true;
         try {
@@ -137,7 +138,7 @@ final class Capture {
             LongSupplier capturedMillis = () -> handle.getTimestamp().getTime();
             handle.loop(FOREVER, (RawPacketListener) frame -> answerer.accept(frame, capturedMillis));
         } catch (InterruptedException _) {
-            // How libpcap reports breakLoop.
+            // This is how libpcap reports breakLoop.
         } catch (PcapNativeException | NotOpenException e) {
             LOG.debug("capture {} ended: {}", thread.getName(), e.getMessage());
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** How long answers take, and why frames were not answered, counted by reason. Thread-safe; counting allocates nothing. */
+/** The metrics for reply latency and for dropped frames by reason. Thread-safe; recording does not allocate. */
 public final class CaptureMetrics {
     private static final List<Duration> ANSWER_BOUNDS = List.of(
             Duration.ofNanos(10_000),
@@ -62,7 +62,7 @@ public final class CaptureMetrics {
         ndpAnswers = answers.series("ndp");
     }
 
-    /** @param nanos from taking the frame to the end of sending */
+    /** @param nanos the time from receiving the frame until the reply was sent */
     void answeredArp(long nanos) {
         arpAnswers.observe(nanos);
     }
@@ -72,7 +72,7 @@ public final class CaptureMetrics {
         ndpAnswers.observe(nanos);
     }
 
-    /** @param verdict not {@link Verdict#ANSWER} */
+    /** @param verdict any value except {@link Verdict#ANSWER} */
     void unanswered(Verdict verdict) {
         Counter counter = unanswered.get(verdict);
         if (counter != null) {
@@ -80,17 +80,17 @@ public final class CaptureMetrics {
         }
     }
 
-    /** This process was stopped, and others may answer by now (behaviour 6.7). */
+    /** Counts a frame dropped after a process pause, when other nodes may have taken over (behaviour 6.7). */
     void fenced() {
         fenced.increment();
     }
 
-    /** Gossip waited for the CPU, and goes first. */
+    /** Counts a frame dropped because gossip was waiting for the CPU and has priority. */
     void shed() {
         shed.increment();
     }
 
-    /** The address was another node's when the frame was captured, or is by now. */
+    /** Counts a frame dropped because another node owned the IP at the time of capture, or does now. */
     void otherOwner() {
         otherOwner.increment();
     }

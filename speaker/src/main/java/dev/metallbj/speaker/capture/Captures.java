@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The open captures of this node: for each interface one of ARP, and one of NDP while there are IPv6 addresses to watch. Owned by the announcer's
- * loop thread.
+ * This node's open captures. Each interface has one for ARP, and one for NDP while there are IPv6 addresses to watch.
+ * Owned by the announcer's loop thread.
  */
 public final class Captures implements OpenLinks {
     private final ProtocolCaptures arp;

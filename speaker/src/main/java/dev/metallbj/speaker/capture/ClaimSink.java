@@ -2,13 +2,13 @@ package dev.metallbj.speaker.capture;
 
 import dev.metallbj.speaker.packet.Claim;
 
-/** Where claims of other stations go. Called on capture threads; must not block. */
+/** Receives other hosts' claims. Called on capture threads; must not block. */
 @FunctionalInterface
 public interface ClaimSink {
     /**
-     * Takes one claim.
+     * Queues one claim.
      *
-     * @return false when there is no room for it
+     * @return false if the queue is full
      */
     boolean offer(Claim claim);
 }

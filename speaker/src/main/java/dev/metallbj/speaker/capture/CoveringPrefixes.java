@@ -8,20 +8,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Few prefixes of one family that together contain every given one. They may contain more: the kernel filter made of them only keeps foreign noise
- * away, the exact decision is a hash look-up. Pure.
+ * Reduces CIDR blocks of one family to a few prefixes that cover them all. The result may cover more, because the
+ * kernel filter only keeps out unrelated traffic, and a hash lookup makes the exact decision. Pure.
  */
 final class CoveringPrefixes {
-    /** In front of the four bytes of an IPv4 address. */
+    /** The number of bits that precede the four bytes of an IPv4 address. */
     private static final int MAPPED_BITS = 96;
 
     private CoveringPrefixes() {}
 
     /**
-     * The prefixes, disjoint and ascending; neighbours are joined only as far as the limit asks for, the closest first.
+     * Returns disjoint prefixes in ascending order. Neighbors are merged, closest first, only as the limit requires.
      *
-     * @param blocks of one family, in any order, overlapping or not
-     * @param limit most prefixes to return, 1 and up
+     * @param blocks blocks of one family, in any order; they may overlap
+     * @param limit the maximum number of prefixes, at least 1
      */
     static List<Cidr> of(Collection<Cidr> blocks, int limit) {
         List<Cidr> disjoint = withoutContained(blocks);

@@ -13,23 +13,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What happens to each captured frame of one interface: answered, counted, reported as a claim.
+ * Handles each captured frame of one interface: replies to it, counts it, and reports any claim.
  *
- * <p>Runs on the interface's capture thread. Answering is a hash look-up and a send from a buffer made once; it allocates nothing, and nothing
- * that is in a frame makes it throw.
+ * <p>Runs on the interface's capture thread. A reply is a hash lookup and a send from a preallocated buffer. It does
+ * not allocate, and no frame content makes it throw.
  */
 public final class FrameAnswerer {
     private static final Logger LOG = LoggerFactory.getLogger(FrameAnswerer.class);
 
     /**
-     * Gossip that is later than this has no CPU to run on: a full quota alone makes it up to 90 ms late, a neighbour that starts up some more. Then
-     * most questions stay unanswered ({@link SpareAnswers}), which costs one client a second; gossip that does not run may cost all of them the address.
+     * If gossip is later than this, it is starved of CPU. An exhausted quota alone delays it by up to 90 ms, and a
+     * starting container nearby by somewhat more. Most requests are then dropped ({@link SpareAnswers}). That costs one
+     * client a second, whereas stalled gossip could cost all clients the IP.
      */
     private static final long GOSSIP_LATE_NANOS = 150_000_000L;
 
     /** Sends a frame on the interface. */
     public interface Sender {
-        /** Whether the kernel took the first {@code length} bytes. */
+        /** Returns whether the kernel accepted the first {@code length} bytes. */
         boolean send(byte[] frame, int length);
     }
 
@@ -46,22 +47,22 @@ public final class FrameAnswerer {
         this.responder = responder;
     }
 
-    /** The interface has other addresses, or another name, now. From any thread; of the same protocol as before. */
+    /** Replaces the responder, with one for the same protocol, after the interface has changed. Thread-safe. */
     void identify(Responder changed) {
         responder = changed;
     }
 
     /**
-     * Takes one frame, from its Ethernet header on.
+     * Handles one frame, which starts with its Ethernet header.
      *
-     * @param frame may be changed
-     * @param capturedMillis when the kernel captured it, in milliseconds since 1970; asked only when it matters
+     * @param frame may be modified
+     * @param capturedMillis when the kernel captured it, in epoch milliseconds; called only if needed
      */
     public void accept(byte[] frame, LongSupplier capturedMillis) {
         try {
             handle(frame, capturedMillis);
         } catch (RuntimeException defect) {
-            // Would be a defect of ours; it must not end the loop that answers for everything else.
+            // This would be a bug, but it must not end the loop that replies for all IPs.
             wiring.metrics().broken();
             LOG.debug("frame not handled", defect);
         }

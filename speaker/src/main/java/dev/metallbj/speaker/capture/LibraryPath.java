@@ -1,14 +1,17 @@
 package dev.metallbj.speaker.capture;
 
 /**
- * Where JNA looks for libpcap. Left alone, it asks ldconfig: a process at each start, and a thread that waits for its end for a minute more.
+ * Sets the path in which JNA searches for libpcap. By default JNA runs ldconfig, which costs a process at each start
+ * and a thread that lingers for a minute.
  */
 final class LibraryPath {
     private static final String PROPERTY = "jna.platform.library.path";
 
     private LibraryPath() {}
 
-    /** Names the folders of the distributions, unless somebody has named others. Before the first use of pcap4j. */
+    /**
+     * Sets the standard library directories, unless the path is already set. Call it before the first use of pcap4j.
+     */
     static void name() {
         if (System.getProperty(PROPERTY) == null) {
             System.setProperty(PROPERTY, folders(System.getProperty("os.arch", "")));
@@ -16,9 +19,9 @@ final class LibraryPath {
     }
 
     /**
-     * Debian's first, then those of distributions with one architecture.
+     * Returns Debian's multiarch directories, then those of other distributions.
      *
-     * @param architecture as Java names it
+     * @param architecture Java's name for the CPU architecture
      */
     static String folders(String architecture) {
         String debian = switch (architecture) {

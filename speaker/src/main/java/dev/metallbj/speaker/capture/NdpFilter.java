@@ -6,36 +6,37 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The kernel's filter: solicitations about addresses that may be ours, from this link, and advertisements, which are few: answers to our own questions are
- * among them, whatever they are about. Pure. As in {@link ArpFilter} there is no {@code not vlan}: the answerer sees to tagged frames.
+ * Builds the kernel filter for NDP. It passes on-link solicitations for IPs in the pools, and all advertisements, which
+ * are rare and include the replies to probes. As in {@link ArpFilter}, there is no {@code not vlan}, because
+ * {@link FrameAnswerer} handles tagged frames. Pure.
  */
 final class NdpFilter {
-    /** Most prefixes in a filter: with four comparisons each they stay below the kernel's limit of 4,096 instructions. */
+    /** With four comparisons each, this many prefixes stay below the kernel's limit of 4,096 instructions. */
     static final int MAX_PREFIXES = 256;
 
     private static final int WORDS = 4;
 
-    // Offsets in an IPv6 packet (RFC 8200, RFC 4861): hop limit 255 means that no router has passed it on.
+    // The offsets are those of an IPv6 packet (RFC 8200, RFC 4861). Hop limit 255 shows that no router forwarded it.
     private static final String MESSAGES = "icmp6 and ip6[7] = 255 and (ip6[40] = 136 or (ip6[40] = 135 and ";
     private static final int TARGET = 48;
 
     private NdpFilter() {}
 
     /**
-     * The expression in pcap-filter(7) syntax.
+     * Returns the expression in pcap-filter(7) syntax.
      *
-     * @param prefixes IPv6, disjoint and ascending, at most {@link #MAX_PREFIXES}; none = nothing passes
+     * @param prefixes at most {@link #MAX_PREFIXES} IPv6 prefixes, disjoint and ascending; if empty, nothing passes
      */
     static String expression(List<Cidr> prefixes) {
         if (prefixes.isEmpty()) {
-            return "icmp6 and less 1"; // libpcap refuses an expression that it can see to be always false
+            return "icmp6 and less 1"; // libpcap rejects an expression that it can prove to be always false.
         }
         StringBuilder filter = new StringBuilder(MESSAGES);
         appendAny(filter, prefixes, 0);
         return filter.append("))").toString();
     }
 
-    // 32 bits after the other; what several prefixes begin with is compared once.
+    // Compares 32 bits at a time. A word that several prefixes share is compared only once.
     private static void appendAny(StringBuilder filter, List<Cidr> prefixes, int word) {
         filter.append('(');
         for (int i = 0; i < prefixes.size(); ) {
@@ -53,7 +54,7 @@ final class NdpFilter {
         int bits = Math.min(32, first.prefixLength() - 32 * word);
         String field = "ip6[" + (TARGET + 4 * word) + ":4]";
         if (bits <= 0) {
-            filter.append(field).append(" >= 0"); // the prefix ends here: everything
+            filter.append(field).append(" >= 0"); // The prefix ends here, so everything matches.
             return;
         }
         filter.append(field);
@@ -81,7 +82,7 @@ final class NdpFilter {
         return end;
     }
 
-    // In a disjoint list a group with more than one member has only such.
+    // Returns the longer prefixes. In a disjoint list, those are all members of any group that has several.
     private static List<Cidr> longerThan(List<Cidr> group, int bits) {
         List<Cidr> longer = new ArrayList<>(group.size());
         for (Cidr prefix : group) {

@@ -16,7 +16,9 @@ final class NetRawCapability {
 
     private NetRawCapability() {}
 
-    /** False only when the kernel says so; true when it cannot be read, so that the real error is shown instead. */
+    /**
+     * Returns false only if the kernel reports it as missing. If unknown, returns true so that the real error is shown.
+     */
     static boolean isHeld() {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {

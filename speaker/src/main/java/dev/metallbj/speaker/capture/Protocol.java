@@ -9,7 +9,7 @@ import dev.metallbj.speaker.packet.NdpResponder;
 import dev.metallbj.speaker.packet.Responder;
 import java.util.List;
 
-/** The two protocols that have captures of their own, and in what they differ. */
+/** The two captured protocols and their differences. */
 enum Protocol {
     /** IPv4 (RFC 826). It ends at byte 42. */
     ARP(IpFamily.IPV4, 64),
@@ -24,22 +24,22 @@ enum Protocol {
         this.snapLength = snapLength;
     }
 
-    /** Whose addresses it is about. */
+    /** Returns the IP family that the protocol resolves. */
     IpFamily family() {
         return family;
     }
 
-    /** How much of a frame is captured, in bytes. The ring is divided by it: the shorter, the more frames survive a moment without CPU. */
+    /** Returns the capture length in bytes. The shorter it is, the more frames the ring buffer holds during a stall. */
     int snapLength() {
         return snapLength;
     }
 
-    /** Of a frame that we send. */
+    /** Returns the protocol of an outgoing frame. */
     static Protocol of(byte[] frame) {
         return EthernetFrame.etherType(frame) == EthernetFrame.TYPE_IPV6 ? NDP : ARP;
     }
 
-    /** The kernel's filter, in pcap-filter(7) syntax. Pure. */
+    /** Returns the kernel filter in pcap-filter(7) syntax. Pure. */
     String filter(List<Cidr> blocks) {
         return switch (this) {
             case ARP -> ArpFilter.expression(CoveringPrefixes.of(blocks, ArpFilter.MAX_PREFIXES));
@@ -47,7 +47,7 @@ enum Protocol {
         };
     }
 
-    /** Answers on an interface that {@link Link#carries} this family. */
+    /** Creates the responder for an interface that {@link Link#carries} this family. */
     Responder responder(Link link) {
         return switch (this) {
             case ARP -> new ArpResponder(link.name(), link.mac());

@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open captures of one protocol: one for each interface on which its family may be answered. Owned by the announcer's loop thread.
+ * The open captures of one protocol, one for each interface that supports its IP family. Owned by the announcer's loop
+ * thread.
  */
 final class ProtocolCaptures {
     private static final Logger LOG = LoggerFactory.getLogger(ProtocolCaptures.class);
@@ -52,7 +53,7 @@ final class ProtocolCaptures {
     private String filter;
     private List<Cidr> filtered = List.of();
 
-    /** @param capability shared by all, so that it is said once */
+    /** @param capability shared by both protocols, so that a missing capability is logged once */
     ProtocolCaptures(Protocol protocol, Wiring wiring, CapabilityComplaint capability) {
         this.protocol = protocol;
         this.capability = capability;
@@ -88,7 +89,7 @@ final class ProtocolCaptures {
         return next;
     }
 
-    /** Those that are open now. */
+    /** Returns the interfaces that are open. */
     List<Link> open() {
         List<Link> open = new ArrayList<>(slots.size());
         for (Slot slot : slots.values()) {
@@ -99,7 +100,7 @@ final class ProtocolCaptures {
         return open;
     }
 
-    /** The open captures; another object each time when an interface is opened anew. */
+    /** Returns the open captures. A reopened interface has a new capture object. */
     Map<Capture, Link> captures() {
         Map<Capture, Link> captures = new HashMap<>();
         for (Slot slot : slots.values()) {
@@ -148,13 +149,12 @@ final class ProtocolCaptures {
             slot.capture.identify(link);
         }
         slot.link = link;
-        // What failed before may work now; waiting longer would be for something that is over.
+        // The cause of the failure may be gone, so the backoff starts again.
         slot.failures = 0;
         slot.retryAt = Long.MIN_VALUE;
     }
 
-    // The kernel gives an index again: what has neither the name nor the MAC is another interface, on which the handle
-    // is not.
+    // The kernel reuses indexes. If both the name and the MAC address differ, this is not the handle's interface.
     private static boolean isAnother(Link before, Link now) {
         return !before.name().equals(now.name()) && !before.mac().equals(now.mac());
     }
@@ -163,11 +163,11 @@ final class ProtocolCaptures {
         if (slot.capture != null && slot.capture.hasFailed()) {
             close(slot);
             if (now - slot.openedAt > STABLE_NANOS) {
-                // The interface was probably made anew under its old name.
+                // The interface was probably recreated under the same name.
                 slot.failures = 0;
                 slot.retryAt = now;
             } else {
-                // One that fails at once each time is opened ever more slowly.
+                // A capture that keeps failing immediately is reopened with increasing backoff.
                 retryLater(slot, now);
             }
         }
@@ -219,7 +219,7 @@ final class ProtocolCaptures {
         }
     }
 
-    // Once for the missing capability, which hits every interface at every try, and once for each other failure.
+    // Logs a missing capability once in all, although it affects every attempt, and any other failure once each.
     private void complain(Slot slot, String error) {
         if (!capability.explains(error) && !slot.complained) {
             slot.complained = true;

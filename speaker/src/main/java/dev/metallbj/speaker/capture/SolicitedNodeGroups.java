@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The solicited-node groups (RFC 4291 section 2.7.1) of the announced IPv6 addresses, joined on each interface where they are announced. Only a
- * member gets questions through a switch that snoops MLD, and libpcap is none. Owned by the announcer's loop thread.
+ * Joins the solicited-node group (RFC 4291 section 2.7.1) of each announced IPv6 address on its interfaces. A switch
+ * with MLD snooping forwards solicitations only to members, and libpcap joins no group. Owned by the announcer's loop
+ * thread.
  *
- * <p>Works on the whole present state: addresses that share a group, which has 24 bits of each, ask for one membership. Nothing is opened before
- * there is an IPv6 address.
+ * <p>It reconciles the complete state each time. Addresses with the same last 24 bits share one membership. No socket
+ * is opened until there is an IPv6 address.
  */
 final class SolicitedNodeGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SolicitedNodeGroups.class);
@@ -36,12 +37,12 @@ final class SolicitedNodeGroups {
     private static final int LAST_24_BITS = 0xff_ffff;
 
     /**
-     * @param opening of the interface; one that was opened anew has to be joined anew
+     * @param opening identifies one opening of the interface, because a reopened interface has to join again
      * @param suffix the last 24 bits of the group
      */
     private record Membership(Object opening, int suffix) {}
 
-    /** A socket with as many memberships as the kernel lets it have ({@code net.core.optmem_max}). */
+    /** A socket with up to as many memberships as the kernel allows ({@code net.core.optmem_max}). */
     private static final class Socket {
         final DatagramChannel channel;
         boolean full;
@@ -63,10 +64,10 @@ final class SolicitedNodeGroups {
     private boolean complained;
 
     /**
-     * These interfaces are open for NDP now.
+     * Applies the interfaces that are open for NDP.
      *
-     * @param present by what stands for one opening of the interface
-     * @return when to call again although nothing has changed
+     * @param present the interfaces, keyed by an object that identifies each opening
+     * @return when to call again if nothing changes
      */
     long follow(Map<?, Link> present, long now) {
         if (!present.equals(open) || retryAt <= now) {
@@ -77,7 +78,7 @@ final class SolicitedNodeGroups {
         return retryAt;
     }
 
-    /** These addresses are announced from now on. */
+    /** Applies the announced IPs. */
     void announce(List<Announcement> present, long now) {
         announced = present.stream().filter(one -> !one.ip().isV4()).toList();
         reconcile(now);
@@ -89,14 +90,14 @@ final class SolicitedNodeGroups {
         joined.clear();
     }
 
-    /** Sockets in use; for tests. */
+    /** Returns the number of sockets in use, for tests. */
     int sockets() {
         return sockets.size();
     }
 
     private void reconcile(long now) {
         Set<Membership> wanted = wanted();
-        // First: an interface that has come back with the same index would not be joined twice.
+        // Leave first, because an interface that has returned with the same index cannot join a group twice.
         leaveAllBut(wanted);
         boolean all = true;
         for (Membership membership : wanted) {
@@ -123,7 +124,7 @@ final class SolicitedNodeGroups {
             Map.Entry<Membership, Joined> one = all.next();
             if (!wanted.contains(one.getKey())) {
                 Joined left = one.getValue();
-                left.key.drop(); // of an interface that is gone, too
+                left.key.drop(); // This also works if the interface is gone.
                 left.socket.full = false;
                 left.socket.memberships--;
                 all.remove();
@@ -141,14 +142,14 @@ final class SolicitedNodeGroups {
     private boolean join(Membership membership) {
         Link link = open.get(membership.opening);
         if (link == null) {
-            return true; // not wanted any more
+            return true; // The membership is no longer needed.
         }
         try {
             InetAddress group = InetAddress.getByAddress(
                     new IpAddress(FIRST_GROUP.high(), FIRST_GROUP.low() | membership.suffix).toBytes());
             joined.put(membership, join(group, networkInterface(membership.opening, link)));
             return true;
-        } catch (IOException | RuntimeException e) { // unchecked where the kernel has no IPv6 at all
+        } catch (IOException | RuntimeException e) { // The exception is unchecked if the kernel has no IPv6.
             complain(link, e);
             return false;
         }
@@ -173,7 +174,7 @@ final class SolicitedNodeGroups {
             return result;
         } catch (IOException | RuntimeException e) {
             close(fresh);
-            filled.forEach(socket -> socket.full = false); // not for want of room, then
+            filled.forEach(socket -> socket.full = false); // The cause is not the membership limit.
             throw e;
         }
     }
@@ -196,7 +197,7 @@ final class SolicitedNodeGroups {
         return known;
     }
 
-    // Not fatal: what is not behind a snooping switch gets its questions all the same.
+    // Logs a failure. It is not fatal, because solicitations still arrive unless the switch snoops MLD.
     private void complain(Link link, Exception e) {
         if (!complained) {
             complained = true;

@@ -1,21 +1,22 @@
 package dev.metallbj.speaker.capture;
 
 /**
- * Questions that are answered although gossip waits for the CPU: so few that they are not what it waits for. A storm is what takes the CPU; the handful of
- * clients that ask in a quiet segment while this program starts or takes over must not wait for its end. Owned by one capture thread.
+ * Allows a few replies while gossip is waiting for the CPU. Only a storm of requests can starve gossip. The few clients
+ * on a quiet segment must not have to wait until the speaker has finished starting or taking over. Owned by one capture
+ * thread.
  */
 final class SpareAnswers {
-    /** A period of the CPU quota that the kernel gives a container. */
+    /** One period of a container's CPU quota. */
     static final long WINDOW_NANOS = 100_000_000L;
 
-    /** Some 7 µs each: below a millisecond of the 10 that a limit of 100m gives in a window. */
+    /** At about 7 µs per reply, this uses less than 1 ms of the 10 ms that a 100m limit allows per window. */
     static final int PER_WINDOW = 100;
 
     private long begun;
     private int taken;
 
     /**
-     * Takes one of the window's answers, if any is left.
+     * Takes one reply from the current window's allowance, and returns whether any was left.
      *
      * @param now monotonic nanoseconds
      */

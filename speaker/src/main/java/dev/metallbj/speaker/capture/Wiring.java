@@ -6,15 +6,16 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a capture is connected to.
+ * A capture's dependencies.
  *
- * @param published the newest announcements; asked for each frame, so it must be one volatile read
- * @param claims gets what others claim
- * @param metrics counts what is not answered
- * @param onFailure called on the capture's thread when it ends by itself; must not block
- * @param nanoTime the monotonic clock of the published set
- * @param stops whether this process was stopped
- * @param gossipDueAt monotonic nanoseconds: since when the gossip loop waits for the CPU; in the future when it does not. One volatile read
+ * @param published supplies the latest announcements. It is called for each frame, so it must be one volatile read
+ * @param claims receives other hosts' claims
+ * @param metrics counts dropped frames
+ * @param onFailure called on the capture's thread if it ends unexpectedly; must not block
+ * @param nanoTime the monotonic clock of the published snapshot
+ * @param stops detects process pauses
+ * @param gossipDueAt since when the gossip loop has been waiting for the CPU, in monotonic nanoseconds; in the future
+ *     if it is not waiting. It must be one volatile read
  */
 public record Wiring(
         Supplier<Announcements> published,

@@ -1,9 +1,10 @@
 /**
- * ARP and NDP frames in and out, one capture for each interface and protocol.
+ * Receives and sends ARP and NDP frames, with one capture for each interface and protocol.
  *
- * <p>Owns: libpcap handles and their threads; the only user of pcap4j. Each capture thread reads the published {@link
- * dev.metallbj.speaker.announce.hold.Announcements} and answers by itself; opening, closing and gratuitous frames belong to the announcer's loop
- * thread. Must not know: Kubernetes, elections. Source: behaviour 6; the measured facts about libpcap are named where they are used.
+ * <p>This package owns the libpcap handles and their threads, and is the only user of pcap4j. Each capture thread
+ * replies directly from the published {@link dev.metallbj.speaker.announce.hold.Announcements}. The announcer's loop
+ * thread opens and closes captures and sends gratuitous frames. The package must not depend on Kubernetes or elections.
+ * See behaviour 6.
  */
 @NullMarked
 package dev.metallbj.speaker.capture;

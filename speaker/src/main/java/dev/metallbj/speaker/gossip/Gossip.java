@@ -5,43 +5,46 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Set;
 
 /**
- * The group of speakers, and what this one tells it. Called on the announcer's loop thread, except {@link #group}; nothing blocks, everything
- * may be said again without effect.
+ * The announcer's interface to gossip. All methods except {@link #group} are called on the announcer's loop thread.
+ * None blocks, and repeated calls are harmless.
  */
 public interface Gossip {
-    /** The newest snapshot: one volatile read, any thread. The announcer is woken after it has changed. */
+    /** Returns the latest snapshot with one volatile read, on any thread. The announcer is woken when it changes. */
     Group group();
 
-    /** Whether this process was stopped. Gossip's loop and the announcer's both say there that they run. Always the same object. */
+    /** Returns the pause detector, to which both the gossip loop and the announcer report. Always the same object. */
     Stops stops();
 
-    /** Caches are read and captures are open: open the port and join (behaviour 6.5). Before this nobody knows of us. */
+    /**
+     * Opens the port and joins the group, once the caches are synced and the captures are open (behaviour 6.5). Until
+     * then, no other speaker knows of this one.
+     */
     void open();
 
-    /** What this speaker says about itself from now on. */
+    /** Sets this speaker's metadata. */
     void describe(MemberMeta meta);
 
-    /** Tells a live speaker that a frame which one of its interfaces has sent in the name of a node has arrived here. It may not hear it. */
+    /** Acknowledges a live speaker's anti-spoofing check. Delivery is not guaranteed. */
     void testify(String node, MacAddress station);
 
-    /** The nodes from which this one would take over an address: they are looked at closely when they fall silent. */
+    /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */
     void successions(Set<String> nodes);
 
-    /** The gossip interface had lost its carrier: the start rule runs anew ({@link Group.Phase#STARTING} until it is done). */
+    /** Joins again after carrier loss on the gossip interface. The phase is {@link Group.Phase#STARTING} meanwhile. */
     void rejoin();
 
     /**
-     * This process was stopped: ask members that were live before whether they still hold us for live. {@link Group#confirmedAt} becomes at
-     * least {@code since} when one has answered, or none has within 300 ms.
+     * After a process pause, asks previously live members whether they still consider this speaker live.
+     * {@link Group#confirmedAt} becomes at least {@code since} when one responds, or after 300 ms.
      *
-     * @param since monotonic nanoseconds, later than the stop
+     * @param since a time after the pause, in monotonic nanoseconds
      */
     void confirm(long since);
 
-    /** Tell everybody that this speaker goes; it stays quiet from then on. */
+    /** Notifies the group that this speaker is leaving, and stops gossiping. */
     void leave();
 
-    /** No gossip. */
+    /** The implementation for when gossip is turned off. */
     Gossip OFF = new Gossip() {
         @Override
         public Group group() {

@@ -7,74 +7,75 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The speakers as gossip sees them at one moment. Immutable.
+ * An immutable snapshot of the gossip membership. Times are monotonic nanoseconds.
  *
- * @param phase whether this speaker may take part
- * @param joinedAt monotonic nanoseconds when {@code phase} became what it is
- * @param peers every other speaker known, by node name: the live ones, those that left, and those that died in the last hour
- * @param confirmedAt monotonic nanoseconds: what is said here was true at that time for certain, because a member that was live before has
- *     answered a {@link Gossip#confirm} since, or none did in time
- * @param fenceNanos after a pause of this length others may have declared this speaker dead
- * @param reception how the others took it when this speaker came to them last
+ * @param phase this speaker's progress in joining
+ * @param joinedAt when {@code phase} last changed
+ * @param peers the other speakers by node name: those that are live, have left, or died in the last hour
+ * @param confirmedAt when this snapshot was last confirmed, because a previously live member responded to
+ *     {@link Gossip#confirm} or the request timed out
+ * @param fenceNanos the length of a pause after which other members may have declared this speaker dead
+ * @param reception how the group regarded this speaker when it last joined
  */
 public record Group(
         Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos, Reception reception) {
-    /** No gossip: the API says who is a member, and nobody is ever declared dead. */
+    /** Gossip is off. Membership comes from the API, and no speaker is ever declared dead. */
     public static final Group OFF = new Group(Phase.OFF, 0, Map.of(), Long.MIN_VALUE, Long.MAX_VALUE);
 
-    /** Whether this speaker may take part. */
+    /** This speaker's progress in joining the group. */
     public enum Phase {
         /** Memberlist is switched off. */
         OFF,
-        /** Nobody was met yet, or the cable was out since: it may take over nothing (behaviour 6.5 and 6.6). */
+        /** It has not joined since it started or lost carrier, and must not take over IPs (behaviour 6.5 and 6.6). */
         STARTING,
-        /** An exchange with a peer has succeeded. */
+        /** A push/pull sync with a peer has succeeded. */
         JOINED,
-        /** Every peer refused or stayed silent, or there is none. */
+        /** Every peer refused the connection or timed out, or there are no peers. */
         ALONE
     }
 
-    /** What gossip says of a speaker. */
+    /** A speaker's gossip status. */
     public enum Status {
         ALIVE,
-        /** Silent for a moment; still counts as live. */
+        /** It has not responded recently, but still counts as live. */
         SUSPECT,
         DEAD,
-        /** It said that it goes. */
+        /** It has announced that it is leaving. */
         LEFT
     }
 
     /**
      * Another speaker.
      *
-     * @param meta what it says about itself; empty for an original speaker
-     * @param since monotonic nanoseconds when the status became what it is
-     * @param heardAt monotonic nanoseconds of its last proof of life
+     * @param meta its metadata; empty for a MetalLB speaker
+     * @param since when its status last changed, in monotonic nanoseconds
+     * @param heardAt when it was last heard, in monotonic nanoseconds
      */
     public record Peer(Status status, Optional<MemberMeta> meta, long since, long heardAt) {
         public boolean isLive() {
             return status == Status.ALIVE || status == Status.SUSPECT;
         }
 
-        /** Whether it is a MetalLB speaker, which knows none of our extensions. */
+        /** Returns whether it is a MetalLB speaker, which supports none of this project's extensions. */
         public boolean isOriginal() {
             return meta.isEmpty();
         }
     }
 
     /**
-     * What the others had made of this speaker when it came to them: at its start, after {@link Gossip#rejoin} or a stop, or when it had lost sight of all of them.
+     * How the group regarded this speaker when it joined: at startup, after {@link Gossip#rejoin} or a pause, or after
+     * losing contact with all members.
      *
-     * @param at monotonic nanoseconds; another one for each time that it came
-     * @param wasLive whether they held it for live all the time
-     * @param meta what it had said about itself before, if they remember it
+     * @param at when it joined, in monotonic nanoseconds; different for each join
+     * @param wasLive whether the group considered it live throughout
+     * @param meta its previous metadata, if the group still had it
      */
     public record Reception(long at, boolean wasLive, Optional<MemberMeta> meta) {
-        /** It has met nobody yet. */
+        /** The value before the first contact with a peer. */
         public static final Reception NONE = new Reception(0, false, Optional.empty());
     }
 
-    /** Of a speaker that has met nobody yet. */
+    /** Creates the snapshot of a speaker that has had no contact with a peer. */
     public Group(Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos) {
         this(phase, joinedAt, peers, confirmedAt, fenceNanos, Reception.NONE);
     }

@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * The speaker Pod of a node.
  *
- * @param node name of the node it runs on
- * @param addresses {@code status.podIPs}; with host network those of the node, at most one of a family
- * @param version of its program: label {@code app.kubernetes.io/version}, else the tag of the image, else empty
+ * @param node the node's name
+ * @param addresses {@code status.podIPs}. With host networking these are the node's, at most one per family
+ * @param version the label {@code app.kubernetes.io/version}, otherwise the image tag, otherwise empty
  */
 public record SpeakerPod(String node, List<IpAddress> addresses, String version) {
     public SpeakerPod {

@@ -1,15 +1,16 @@
 package dev.metallbj.speaker.gossip;
 
 /**
- * Whether this process was stopped (SIGSTOP, a CPU quota, a frozen machine) for so long that others may have taken over what it announces (behaviour
- * 6.7). The only judge of that, for all threads.
+ * Detects process pauses (SIGSTOP, CPU throttling, a frozen VM) that are long enough for other nodes to have taken over
+ * (behaviour 6.7). All threads share one instance.
  *
- * <p>It was stopped if none of its loops has run for that long, and no frame was handled. One loop alone would say so too often: while only the announcer's waits for the CPU,
- * gossip answers for this speaker, and nobody calls it dead; while only gossip's does, the announcer hears what others claim. Any thread; asking costs
- * some volatile reads. All times are monotonic nanoseconds.
+ * <p>The process counts as paused if none of its loops has run and no frame was handled for that long. Watching one
+ * loop would give false positives: if only the announcer stalls, gossip keeps this speaker alive, and if only gossip
+ * stalls, the announcer still hears other nodes' claims. Thread-safe; a query costs a few volatile reads. Times are
+ * monotonic nanoseconds.
  */
 public class Stops {
-    /** Where nobody takes over from a speaker that was stopped. */
+    /** A detector that never reports a pause, for when no node would take over from a paused speaker. */
     public static final Stops NONE = new Stops(0) {
         @Override
         public boolean anySince(long moment, long now) {
@@ -17,10 +18,10 @@ public class Stops {
         }
     };
 
-    /** No stop is too long. */
+    /** The threshold at which no pause counts. */
     public static final long HARMLESS = Long.MAX_VALUE;
 
-    /** Others wait three seconds for a speaker whose kernel answers. */
+    /** Other members wait three seconds for a speaker whose kernel still responds. */
     private static final long WITHOUT_LOOPS = 2_000_000_000L;
 
     private volatile long longest = HARMLESS;
@@ -29,28 +30,29 @@ public class Stops {
     private volatile long endedAt;
     private volatile long lastLength;
 
-    /** @param now there was no stop before */
+    /** @param now the time from which pauses are detected */
     public Stops(long now) {
         lastRun = now;
         lastFrame = now;
         endedAt = now;
     }
 
-    /** From now on a stop that is longer than this counts; {@link #HARMLESS} while there is nobody who could take over. */
+    /** Sets the length above which a pause counts. Use {@link #HARMLESS} while no other node could take over. */
     public void countAbove(long nanos) {
         longest = nanos;
     }
 
     /**
-     * A loop of this process runs, now. To be said often, in the middle of long work too: what lies between two of these may have been a stop.
+     * Records that a loop is running. Call it often, also during long work, because a gap between two calls can count
+     * as a pause.
      *
-     * @return whether a stop has ended with this call
+     * @return whether this call ended a pause
      */
     public synchronized boolean running(long now) {
         boolean wasStopped = isStopped(now);
         if (wasStopped) {
             lastLength = now - lastRun;
-            endedAt = now; // first: whoever finds the loop running again must find the stop too
+            endedAt = now; // Written first, so that a thread that sees the loop running also sees the pause.
         }
         if (now - lastRun > 0) {
             lastRun = now;
@@ -58,14 +60,14 @@ public class Stops {
         return wasStopped;
     }
 
-    /** How long no loop ran in the stop that ended last. */
+    /** Returns the length of the last pause. */
     public long lastLength() {
         return lastLength;
     }
 
     /**
-     * A capture thread handles a frame, now. So the machine runs, and the loops only wait for their part of a CPU quota: nobody takes over from such a speaker at once. It
-     * ends no stop.
+     * Records that a capture thread is handling a frame. The machine is then running and the loops are only throttled,
+     * so no node takes over immediately. This does not end a pause.
      */
     public void capturing(long now) {
         if (now - lastRun < WITHOUT_LOOPS && !isStopped(now)) {
@@ -73,7 +75,7 @@ public class Stops {
         }
     }
 
-    /** Whether there was a stop after a moment, or there still is one. */
+    /** Returns whether a pause has occurred since the given time, or is still in progress. */
     public boolean anySince(long moment, long now) {
         return isStopped(now) || endedAt - moment > 0;
     }

@@ -1,6 +1,7 @@
 /**
- * What gossip and the rest of the speaker tell each other: the {@link dev.metallbj.speaker.gossip.Group} of speakers, and what this one says about
- * itself. Implemented by {@code speaker.memberlist}, used by the announcer. Values and one interface; must not know either side.
+ * The interface between gossip and the rest of the speaker: the {@link dev.metallbj.speaker.gossip.Group} of speakers,
+ * and this speaker's metadata. {@code speaker.memberlist} implements it and the announcer uses it. This package must
+ * not depend on either.
  */
 @NullMarked
 package dev.metallbj.speaker.gossip;

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Addresses that nobody has announced before and that are asked for first, three times within 150 ms (behaviour 7.4, {@code --on-conflict
- * refuse}).
+ * Probes new IPs for conflicts before they are announced, three times within 150 ms (behaviour 7.4,
+ * {@code --on-conflict refuse}).
  */
 public final class AddressProbes {
-    /** When there are more questions than the budget allows, nobody waits longer than this: the question in the background comes anyway. */
-    private static final long PATIENCE = Duration.ofMillis(400).toNanos();
+    /** The longest that a Service waits when probes are rate limited. The background probe follows in any case. */
+    private static final long MAX_WAIT = Duration.ofMillis(400).toNanos();
 
     private static final long BUDGET_PAUSE = Duration.ofMillis(5).toNanos();
 
@@ -38,10 +38,10 @@ public final class AddressProbes {
     private final Map<IpAddress, Probe> probes = new LinkedHashMap<>();
 
     /**
-     * Whether the address was asked for and nobody has it; begins to ask when it was not.
+     * Returns whether the IP has been probed and is free. Starts the probe if necessary.
      *
-     * @param service that waits for the outcome
-     * @param interfaces on which it would be announced
+     * @param service the Service that waits for the result
+     * @param interfaces the interfaces on which the IP would be announced
      */
     public boolean admits(IpAddress ip, String service, Set<String> interfaces, long now) {
         if (interfaces.isEmpty()) {
@@ -53,20 +53,20 @@ public final class AddressProbes {
     }
 
     private Probe begin(IpAddress ip, Set<String> interfaces, long now) {
-        Probe probe = new Probe(now + PATIENCE);
+        Probe probe = new Probe(now + MAX_WAIT);
         for (String one : interfaces) {
             probe.rounds.put(new Target(ip, one), new Round(now));
         }
         return probe;
     }
 
-    /** Services that wait for the address. */
+    /** Returns the Services that wait for the IP. */
     public Set<String> waiting(IpAddress ip) {
         Probe probe = probes.get(ip);
         return probe == null || probe.isOver ? Set.of() : Set.copyOf(probe.services);
     }
 
-    /** The Service waits no more, whatever for. */
+    /** Removes the Service from all probes. */
     public void release(String service) {
         if (!probes.isEmpty()) {
             probes.values().forEach(probe -> probe.services.remove(service));
@@ -74,7 +74,7 @@ public final class AddressProbes {
         }
     }
 
-    /** Ends the probes whose time is over. Returns the Services that waited for them. */
+    /** Ends the probes that have timed out. Returns the Services that waited for them. */
     public Set<String> conclude(long now) {
         Set<String> concerned = Set.of();
         for (Probe probe : probes.values()) {
@@ -87,7 +87,7 @@ public final class AddressProbes {
         return concerned;
     }
 
-    /** Questions to everybody that go out now. */
+    /** Returns the broadcast probes to send now. */
     public List<Question> collect(Budget budget, long now) {
         List<Question> questions = new ArrayList<>();
         for (Probe probe : probes.values()) {
@@ -103,7 +103,7 @@ public final class AddressProbes {
         return questions;
     }
 
-    /** Adds every address that answers are awaited for. */
+    /** Adds the IPs for which replies are expected. */
     public void watched(Set<IpAddress> out) {
         probes.forEach((ip, probe) -> {
             if (!probe.isOver) {
@@ -112,7 +112,7 @@ public final class AddressProbes {
         });
     }
 
-    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Prober#NEVER} = never. */
+    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
     public long nextDue(long now) {
         long next = Prober.NEVER;
         for (Probe probe : probes.values()) {

@@ -4,26 +4,26 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many questions may go out: all of a speaker together stay under 200 frames in any second on each interface (behaviour 7.2). A
- * bucket per interface, so that the few questions of a failover never wait for the many that are asked again and again.
+ * The rate limiter that keeps all of a speaker's probes below 200 frames per second and interface (behaviour 7.2). Each
+ * interface has a token bucket with a reserve, so that failover probes never wait behind periodic ones.
  */
 public final class Budget {
-    /** With {@link #PER_SECOND} at most 190 in any second. */
+    /** Together with {@link #PER_SECOND}, this allows at most 190 frames in any second. */
     static final int BURST = 40;
 
     static final int PER_SECOND = 150;
 
     private static final long FRAME_NANOS = 1_000_000_000L / PER_SECOND;
 
-    /** What a question is for: the less it matters, the more it leaves for others. */
+    /** The purpose of a probe. A lower priority leaves more tokens in reserve. */
     public enum Purpose {
-        /** Clients of a dead node wait for the outcome. */
+        /** Checks a failed node. Its clients are waiting for the result. */
         FAILOVER(0),
-        /** Whether a new owner has begun to answer. */
+        /** Checks whether a new owner has started to reply. */
         HAND_OVER(8),
-        /** Whether a speaker that answers still does. */
+        /** Checks whether a speaker still replies. */
         STANDBY(16),
-        /** Whether some other machine has an address. */
+        /** Checks whether another host uses an IP. */
         BACKGROUND(28);
 
         private final int leaves;
@@ -51,9 +51,9 @@ public final class Budget {
     private final Map<String, Bucket> buckets = new HashMap<>();
 
     /**
-     * Takes so many frames if there are as many.
+     * Takes tokens for the frames, and returns whether enough were available.
      *
-     * @param frames more than {@link #BURST} are never given
+     * @param frames a request for more than {@link #BURST} always fails
      */
     public boolean take(String interfaceName, int frames, Purpose purpose, long now) {
         Bucket bucket = buckets.computeIfAbsent(interfaceName, _ -> new Bucket(now));

@@ -14,25 +14,25 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Machines that are no speakers and have an address that is announced here (behaviour 7.4, after RFC 5227 and RFC 4862): found by what
- * they claim unasked, and by a question to everybody two seconds after an address is first announced on an interface. A conflict lasts while they
- * answer.
+ * Tracks hosts that are not speakers and use an IP that this node announces (behaviour 7.4, based on RFC 5227 and RFC
+ * 4862). They are detected by their claims, and by a broadcast probe two seconds after an IP is first announced on an
+ * interface. A conflict lasts as long as the host replies.
  */
 public final class Conflicts {
-    /** After this the one before has handed over. */
+    /** By this time, the previous owner has handed over. */
     static final long FIRST_PROBE = Duration.ofSeconds(2).toNanos();
 
-    /** While a conflict lasts it is asked so often. */
+    /** How often the IP is probed during a conflict. */
     static final long AGAIN = Duration.ofSeconds(5).toNanos();
 
-    /** Two questions without an answer, and some time for the budget. */
+    /** Covers two unanswered probes, plus delays from the rate limit. */
     static final long OVER = Duration.ofSeconds(14).toNanos();
 
     /** RFC 5227 section 2.4 (c): DEFEND_INTERVAL. */
     static final long DEFEND_PAUSE = Duration.ofSeconds(10).toNanos();
 
-    /** So many are remembered: a fabric that answers for everything makes one for each address. */
-    private static final int MOST = 1_000;
+    /** Limits the number of conflicts, because a fabric that replies for everything causes one for each IP. */
+    private static final int MAX_CONFLICTS = 1_000;
 
     private static final int MOST_MACS = 8;
     private static final long BUDGET_PAUSE = Duration.ofMillis(20).toNanos();
@@ -45,26 +45,26 @@ public final class Conflicts {
         long nextDefence = Long.MIN_VALUE;
     }
 
-    // In the order of their time, because all wait equally long.
+    // Insertion order is also due order, because all probes have the same delay.
     private final Map<Target, Long> probes = new LinkedHashMap<>();
     private final Map<IpAddress, Conflict> conflicts = new LinkedHashMap<>();
 
-    /** The address is announced there from now on. */
+    /** Records that the IP is now announced on the interface. */
     public void announced(Target target, long now) {
         probes.putIfAbsent(target, now + FIRST_PROBE);
     }
 
-    /** It is announced there no more. */
+    /** Records that the IP is no longer announced on the interface. */
     public void withdrawn(Target target) {
         probes.remove(target);
     }
 
-    /** Nobody here has anything to do with the address any more. Returns whether there was a conflict about it. */
+    /** Discards an IP that this node no longer uses. Returns whether it had a conflict. */
     public boolean forget(IpAddress ip) {
         return conflicts.remove(ip) != null;
     }
 
-    /** Nothing is asked any more, and all conflicts are forgotten. Returns their addresses. */
+    /** Cancels all probes and discards all conflicts. Returns the IPs that had one. */
     public Set<IpAddress> clear() {
         Set<IpAddress> had = Set.copyOf(conflicts.keySet());
         conflicts.clear();
@@ -73,14 +73,14 @@ public final class Conflicts {
     }
 
     /**
-     * A station that is no speaker's claims the address, or answers for it.
+     * Records a claim or reply from a host that is not a speaker.
      *
-     * @return whether this is news: a new conflict, or another station in it
+     * @return whether the conflict or the host is new
      */
     public boolean claimed(Target target, MacAddress mac, long now) {
         Conflict conflict = conflicts.get(target.ip());
         if (conflict == null) {
-            if (conflicts.size() == MOST) {
+            if (conflicts.size() == MAX_CONFLICTS) {
                 return false;
             }
             conflict = new Conflict();
@@ -92,12 +92,12 @@ public final class Conflicts {
         return conflict.macs.size() < MOST_MACS && conflict.macs.add(mac);
     }
 
-    /** Whether somebody else has the address now. */
+    /** Returns whether another host currently uses the IP. */
     public boolean isContested(IpAddress ip) {
         return conflicts.containsKey(ip);
     }
 
-    /** Whether the address is to be defended now: at most one yes in ten seconds. */
+    /** Returns whether to defend the IP now, which is true at most once in ten seconds. */
     public boolean takeDefence(IpAddress ip, long now) {
         Conflict conflict = conflicts.get(ip);
         if (conflict == null || conflict.nextDefence > now) {
@@ -107,7 +107,7 @@ public final class Conflicts {
         return true;
     }
 
-    /** Ends conflicts in which nobody is heard any more. Returns their addresses. */
+    /** Ends the conflicts whose hosts have fallen silent. Returns their IPs. */
     public Set<IpAddress> conclude(long now) {
         Set<IpAddress> over = Set.of();
         for (Iterator<Map.Entry<IpAddress, Conflict>> all = conflicts.entrySet().iterator(); all.hasNext(); ) {
@@ -121,7 +121,7 @@ public final class Conflicts {
         return over;
     }
 
-    /** Questions to everybody that go out now. */
+    /** Returns the broadcast probes to send now. */
     public List<Question> collect(Budget budget, long now) {
         List<Question> questions = new ArrayList<>();
         conflicts.forEach((ip, conflict) -> {
@@ -147,11 +147,11 @@ public final class Conflicts {
                 && questions.add(new Question(target, List.of(), Purpose.BACKGROUND));
     }
 
-    /** When {@link #conclude} or {@link #collect} has something to do next; {@link Prober#NEVER} = never. */
+    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
     public long nextDue(long now) {
         long next = Prober.NEVER;
         for (long due : probes.values()) {
-            next = Math.max(due, now + BUDGET_PAUSE); // the first is the earliest
+            next = Math.max(due, now + BUDGET_PAUSE); // The first entry is the earliest.
             break;
         }
         for (Conflict conflict : conflicts.values()) {

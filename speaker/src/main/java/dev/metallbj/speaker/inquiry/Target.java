@@ -3,8 +3,8 @@ package dev.metallbj.speaker.inquiry;
 import dev.metallbj.config.IpAddress;
 
 /**
- * An address on one network interface: an address may be answered for on one segment and not on another.
+ * An IP on one network interface. An IP may be announced on one segment and not on another.
  *
- * @param interfaceName of an interface of this node
+ * @param interfaceName the name of an interface of this node
  */
 public record Target(IpAddress ip, String interfaceName) {}

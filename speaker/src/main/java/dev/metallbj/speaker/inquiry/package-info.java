@@ -1,9 +1,11 @@
 /**
- * What the wire says about who has an address: asks a speaker that gossip misses whether it still answers, and tells when it has fallen silent.
+ * Finds out by probing which hosts reply for an IP, and which speakers can be heard on each interface.
  *
- * <p>Owns: which questions are open, at what pace they go out, and what follows from answers and from silence. Pure: time and answers come in,
- * questions and verdicts go out; sends nothing, logs nothing, knows no clock. Owned by the announcer's loop thread. Must not know: frames,
- * Services beyond their names, gossip beyond what {@link dev.metallbj.speaker.inquiry.Inquiries#follow} is told. Source: behaviour 7.
+ * <p>{@link dev.metallbj.speaker.inquiry.Neighbors} records who is heard, {@link dev.metallbj.speaker.inquiry.Prober}
+ * runs ownership probes, {@link dev.metallbj.speaker.inquiry.Auditor} checks other speakers continuously, and
+ * {@link dev.metallbj.speaker.inquiry.Conflicts} tracks foreign hosts. The package is pure: it takes the time, the
+ * gossip membership and replies, and returns probes and results. It is owned by the announcer's loop thread. It must
+ * not depend on frames, and knows Services only by name. See behaviour 7.
  */
 @NullMarked
 package dev.metallbj.speaker.inquiry;

@@ -36,19 +36,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * The caches that the speaker reads, and where its Events go. Tells the {@link Inbox} of changes; while the API server is away it keeps what
- * it has, and an API server that is not there yet is waited for.
+ * The speaker's informer caches and Event recorder. It notifies the {@link Inbox} of changes. While the API server is
+ * unreachable, it keeps the cached state; at startup, it waits for the API server.
  */
 public final class ClusterCaches implements ClusterView, ServiceEvents, AutoCloseable {
     /**
-     * Which objects are ours.
+     * Selects the objects that this speaker watches.
      *
-     * @param namespace where pools and advertisements count
-     * @param loadBalancerClass {@code --lb-class}; empty = Services without a class
-     * @param speakers label selector of the speakers' Pods ({@code --ml-labels}; empty text = all Pods of the namespace); empty without
-     *     gossip, which alone needs them
-     * @param node name of the node that this speaker runs on
-     * @param ownPod name of the Pod that this speaker runs in; empty = not known
+     * @param namespace the namespace of the pools and advertisements
+     * @param loadBalancerClass {@code --lb-class}; empty selects Services without a class
+     * @param speakers the label selector of the speaker Pods ({@code --ml-labels}). An empty string selects all Pods in
+     *     the namespace. Absent without gossip, which is their only user
+     * @param node this speaker's node name
+     * @param ownPod this speaker's Pod name; empty if unknown
      */
     public record Scope(
             String namespace, String loadBalancerClass, Optional<String> speakers, String node, String ownPod) {}
@@ -75,7 +75,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private volatile Runnable nodeListener = () -> {};
     private volatile Consumer<ParsedConfig> configListener = _ -> {};
 
-    /** Declares the caches; {@link #start} begins to fill them. */
+    /** Creates the caches, which {@link #start} fills. */
     public ClusterCaches(
             KubernetesClient client, Scope scope, Inbox inbox, ClientMetrics metrics, EventRecorder events) {
 
@@ -91,8 +91,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
             inbox.clusterChanged();
             speakerPodListener.run();
         });
-        // The order in which they are read. Gossip needs the speakers' Pods and nothing else; then what is few, at last
-        // what is many.
+        // The caches sync in this order: the speaker Pods, which are all that gossip needs, then the small kinds, then
+        // the large ones.
         this.speakerPodCache = scope.speakers().map(labels -> {
             Selection<Pod> speakers = Selection.in(scope.namespace(), Pod.class).with(labels);
             return informers.add(speakers, counted(metrics, speakerPods::accept));
@@ -120,7 +120,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
                 }));
     }
 
-    /** Begins to read; returns at once, also when the API server is not there yet. */
+    /** Starts the informers. Returns immediately, even if the API server is unreachable. */
     public void start() {
         members.ifPresent(PodMembers::start);
         informers.start(this::nodesChanged);
@@ -132,7 +132,10 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         follower.ifPresent(ClusterFollower::clusterChanged);
     }
 
-    /** From now on it is told of changes too, and {@link #awaitReplacement} works without gossip as well. Once, on any thread. */
+    /**
+     * Registers a second listener, and makes {@link #awaitReplacement} work without gossip. Call it once, on any
+     * thread.
+     */
     public void follow(ClusterFollower other) {
         follower = Optional.of(other);
         if (speakerPodCache.isEmpty() && !scope.ownPod().isEmpty()) {
@@ -142,7 +145,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         }
     }
 
-    /** {@link ClusterFollower#mayAnnounce} has other answers now. Any thread. */
+    /** Records that the results of {@link ClusterFollower#mayAnnounce} have changed. Thread-safe. */
     public void followerChanged() {
         inbox.clusterChanged();
     }
@@ -152,12 +155,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         return follower.filter(other -> other.mayAnnounce(pool)).isPresent();
     }
 
-    /** Whether all Services and nodes have been read, and {@link #configInUse} comes from the cluster. Any thread. */
+    /** Returns whether all Services and Nodes have been read and {@link #configInUse} is the cluster's. Thread-safe. */
     public boolean isConfigRead() {
         return informers.synced() && config.isRead();
     }
 
-    /** The Node that this speaker runs on; empty when it is not known, or deleted. Any thread. */
+    /** Returns this speaker's Node; empty if it is unknown or deleted. Thread-safe. */
     public Optional<NodeView> ownNode() {
         return nodes.own();
     }
@@ -167,8 +170,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         return informers.synced() && members.map(PodMembers::isSettled).orElse(true);
     }
 
-    // Until all is read nothing can be decided, and then everything is looked at. Thousands of turns would be for
-    // nothing.
+    // Changes are ignored until the caches have synced, because all Services are evaluated then anyway.
     private void serviceChanged(String service) {
         if (informers.synced()) {
             inbox.serviceChanged(service);
@@ -198,21 +200,24 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     /**
-     * The speakers' Pods, this node's own included, one for each node; those of the last time while the API server is away. Empty without
-     * gossip. Any thread.
+     * Returns one speaker Pod per node, including this one; empty without gossip. While the API server is unreachable,
+     * the last known Pods are returned. Thread-safe.
      */
     @Override
     public Collection<SpeakerPod> speakerPods() {
         return speakerPods.all();
     }
 
-    /** Whether the speakers' Pods have been read once; nothing else need have been. Always false without gossip. */
+    /**
+     * Returns whether the speaker Pod cache has synced, regardless of the other caches. Always false without gossip.
+     */
     public boolean speakerPodsRead() {
         return speakerPodCache.map(ObjectCache::synced).orElse(false);
     }
 
     /**
-     * Says who else wants to hear of a change of {@link #speakerPods}; the {@link Inbox} always does. To be called before {@link #start}.
+     * Registers a listener for changes of {@link #speakerPods}, in addition to the {@link Inbox}. Call it before
+     * {@link #start}.
      *
      * @param listener runs on the client's callback thread; must not block
      */
@@ -220,13 +225,13 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         speakerPodListener = listener;
     }
 
-    /** Says who knows the members without gossip; otherwise every node counts. To be called before {@link #start}. */
+    /** Sets the source of membership without gossip. By default, every node counts. Call it before {@link #start}. */
     public void membersBy(PodMembers source) {
         members = Optional.of(source);
     }
 
     /**
-     * Says who else wants to know what the pools and advertisements mean. To be called before {@link #start}.
+     * Registers a listener for the parsed configuration. Call it before {@link #start}.
      *
      * @param listener runs on the announcer's loop thread; must not block
      */
@@ -234,12 +239,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         configListener = listener;
     }
 
-    /** The uid of the Pod that this speaker runs in, if it is one of {@link #speakerPods}. Any thread. */
+    /** Returns the UID of this speaker's Pod, if it is one of {@link #speakerPods}. Thread-safe. */
     public Optional<String> ownPodUid() {
         return ownPod().map(pod -> pod.getMetadata().getUid());
     }
 
-    /** The uid of the Node that this speaker runs on, if it is known. Any thread. */
+    /** Returns the UID of this speaker's Node, if it is known. Thread-safe. */
     public Optional<String> ownNodeUid() {
         return nodes.ownUid();
     }
@@ -251,11 +256,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     /**
-     * Whether another speaker will follow this one on its node: the Pod is being deleted, and the node is not being emptied. Waits for the watch, which may be a moment
-     * later than the signal that ends this process; without an API server the answer is no.
+     * Returns whether another speaker will follow this one: its Pod is being deleted and its node is not being drained.
+     * It waits for the watch event, which can arrive just after SIGTERM. Returns false if the API server is
+     * unreachable.
      */
     public boolean awaitReplacement(long millis) {
-        // Looks are counted, not time: while a CPU quota stops this process, the watch gets nowhere either.
+        // Polls are counted instead of time, because the watch makes no progress either while the process is throttled.
         long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
         long end = System.nanoTime() + 3 * nanos;
         for (long looks = nanos / LOOK_NANOS; looks > 0 && !isReplaced() && System.nanoTime() - end < 0; looks--) {
@@ -267,7 +273,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private boolean isReplaced() {
         return ownPod().filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
                         .isPresent()
-                && nodes.isUp(scope.node()) // not while it shuts down
+                && nodes.isUp(scope.node()) // A node that is shutting down gets no replacement.
                 && nodes.own().filter(own -> !own.unschedulable()).isPresent();
     }
 
@@ -306,12 +312,14 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         return config.current();
     }
 
-    /** The names of {@link #nodes}; none before everything has been read, because some of them would look like all. Any thread. */
+    /**
+     * Returns the names of {@link #nodes}. Empty until synced, because a partial list would look complete. Thread-safe.
+     */
     public Collection<String> nodeNames() {
         return informers.synced() ? nodes.names() : List.of();
     }
 
-    /** Whether there is a node of this name, and Kubernetes hears from it. Any thread. */
+    /** Returns whether the Node exists and still reports to Kubernetes. Thread-safe. */
     public boolean isNodeUp(String name) {
         return nodes.isUp(name);
     }
@@ -321,12 +329,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         nodeListener = listener;
     }
 
-    /** The configuration that the announcer works with. Any thread, whereas {@link #config} is the announcer's. */
+    /** Returns the configuration that the announcer uses. Unlike {@link #config}, this is thread-safe. */
     public Config configInUse() {
         return config.last();
     }
 
-    /** Warns on the Pod that this speaker runs in; nothing happens when its name is not known. */
+    /** Emits a Warning Event on this speaker's Pod, if its name is known. */
     public void warnOwnPod(String reason, String message) {
         if (!scope.ownPod().isEmpty()) {
             ObjectRef pod = ownPod().map(ObjectRef::of)
@@ -335,7 +343,9 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         }
     }
 
-    /** Warns on the Node that this speaker runs on, so that {@code kubectl describe node} shows it. Any thread; returns at once. */
+    /**
+     * Emits a Warning Event on this speaker's Node, for {@code kubectl describe node}. Thread-safe and non-blocking.
+     */
     public void warnNode(String reason, String message) {
         events.record(ObjectRef.node(scope.node()), EventRecorder.Type.WARNING, reason, message);
     }
@@ -362,15 +372,15 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         ownPodInformer.close();
     }
 
-    // A Service that is gone meanwhile needs no Event.
+    // Records an Event, unless the Service has been deleted.
     private void record(
             String service, EventRecorder.Type type, String reason, String message, Map<String, String> annotations) {
         services.get(service)
                 .ifPresent(found -> events.record(ObjectRef.of(found), type, reason, message, annotations));
     }
 
-    // The controller writes a pool's status with every Service that gets an address; all Services would be elected on
-    // anew.
+    // Ignores status updates. The controller writes a pool's status for every assignment, and each write would
+    // otherwise cause all Services to be evaluated again.
     private <T extends HasMetadata> void configChanged(Change<T> change) {
         boolean sameSpec = change.before()
                 .filter(before ->

@@ -1,13 +1,16 @@
 package dev.metallbj.speaker.kubernetes;
 
-/** Announces by another protocol than layer 2's, from the same caches. Is called on any thread, and must not block. */
+/**
+ * A listener that announces Services by another protocol from the same caches. It is called on any thread and must not
+ * block.
+ */
 public interface ClusterFollower {
-    /** The Service with this namespace/name, or its endpoints. */
+    /** Called when the Service with this namespace/name, or its endpoints, changed. */
     void serviceChanged(String service);
 
-    /** Nodes or pools, or everything has been read. */
+    /** Called when Nodes or pools changed, or the caches have synced. */
     void clusterChanged();
 
-    /** Whether addresses of the pool may be announced this way, on whatever node: then they need no L2Advertisement. */
+    /** Returns whether any node may announce the pool by this protocol, in which case it needs no L2Advertisement. */
     boolean mayAnnounce(String pool);
 }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last good configuration. It is parsed when somebody asks and something changed, so that a hundred changes at once are parsed
- * once; only the announcer's loop thread asks.
+ * Keeps the last valid configuration. Parsing is lazy, so that a hundred changes at once are parsed only once. Only the
+ * announcer's loop thread triggers it.
  */
 final class ConfigKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigKeeper.class);
@@ -28,7 +28,7 @@ final class ConfigKeeper {
     private volatile boolean isRead;
     private String lastComplaint = "";
 
-    /** @param listener is told what the configuration means each time it was read; must not block */
+    /** @param listener receives the result of each parse; must not block */
     ConfigKeeper(
             ObjectCache<IPAddressPool> pools,
             ObjectCache<L2Advertisement> advertisements,
@@ -40,26 +40,26 @@ final class ConfigKeeper {
         this.listener = listener;
     }
 
-    /** A pool or an advertisement changed. From any thread. */
+    /** Records that a pool or an advertisement changed. Thread-safe. */
     void changed() {
         changed = true;
     }
 
-    /** The configuration in force; the same object until it really changes. */
+    /** Returns the current configuration. It is the same object until its content changes. */
     Config current() {
         if (changed && pools.synced() && advertisements.synced()) {
-            changed = false; // before reading: what changes meanwhile is read next time
+            changed = false; // The flag is cleared first, so that a concurrent change is parsed next time.
             parse();
         }
         return lastGood;
     }
 
-    /** What {@link #current} gave last. Any thread. */
+    /** Returns the last result of {@link #current}. Thread-safe. */
     Config last() {
         return lastGood;
     }
 
-    /** Whether {@link #last} comes from the cluster. Any thread. */
+    /** Returns whether {@link #last} was read from the cluster. Thread-safe. */
     boolean isRead() {
         return isRead;
     }

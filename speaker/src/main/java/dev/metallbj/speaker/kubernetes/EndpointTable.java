@@ -11,15 +11,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/**
- * What the EndpointSlices say, summed up for each Service. Written by the client's callback thread, read by any.
- */
+/** Aggregates the EndpointSlices of each Service. Written by the client's callback thread, and read by any thread. */
 final class EndpointTable {
-    // The lists are immutable and replaced as a whole; nearly every one has one slice, which is the cache's own object.
+    // The lists are immutable and replaced as a whole. Most have a single slice, which is shared with the cache.
     private final Map<String, List<EndpointSlice>> byService = new ConcurrentHashMap<>();
     private final Consumer<String> onChange;
 
-    /** @param onChange gets namespace/name of a Service whose sum may have changed */
+    /** @param onChange receives the namespace/name of a Service whose endpoints may have changed */
     EndpointTable(Consumer<String> onChange) {
         this.onChange = onChange;
     }
@@ -46,7 +44,7 @@ final class EndpointTable {
         return anyServing ? new Endpoints(true, nodes, ready) : Endpoints.NONE;
     }
 
-    /** Takes in a change of one slice. */
+    /** Applies a change of one slice. */
     void accept(Change<EndpointSlice> change) {
         EndpointSlice slice = change.object();
         boolean gone = change.kind() == Change.Kind.DELETED;

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The nodes whose speaker answers, by the speakers' Pods. Nothing else counts, not even that the speaker of this node knows that it lives: all speakers see the
- * same Pods, and elect one winner. Written by the client's callback thread, read by any.
+ * Derives the live speakers from the speaker Pods. Nothing else counts, not even this speaker's knowledge that it is
+ * running, so that all speakers see the same members and elect the same winner. Written by the client's callback
+ * thread, and read by any thread.
  */
 final class MemberTable {
     private final Map<String, PodReadiness> pods = new HashMap<>();
@@ -18,14 +19,17 @@ final class MemberTable {
     private Set<String> nodes = Set.of();
     private volatile Members members = Members.EVERY_NODE;
 
-    /** @param onChange is given the nodes before and after, none as long as every node counts; most changes of a Pod change nothing */
+    /**
+     * @param onChange receives the old and the new nodes, which are empty while every node counts. Most Pod changes do
+     *     not trigger it
+     */
     MemberTable(BiConsumer<Set<String>, Set<String>> onChange) {
         this.onChange = onChange;
     }
 
     /**
-     * Every node as long as no Pod was ever seen. This speaker runs in one, so either it is not in a Pod, or the Pods that were asked for are not the
-     * speakers'.
+     * Returns the members. Every node counts until a Pod has been seen, because until then either this speaker runs
+     * outside a Pod or the label selector is wrong.
      */
     Members members() {
         return members;
@@ -47,8 +51,8 @@ final class MemberTable {
     }
 
     /**
-     * Where no Pod is ready at all, as after a time in which no node reached the API server, or on the only node of a cluster while its speaker starts, those
-     * count that run: better than that nobody answers.
+     * If no Pod is ready, the running Pods count, so that some node still announces. This happens after all nodes have
+     * lost the API server, or while the speaker of a single-node cluster starts.
      */
     private Set<String> answering() {
         Set<String> ready = new HashSet<>();

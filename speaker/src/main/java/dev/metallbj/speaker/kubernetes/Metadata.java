@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 
-/** The labels of an object, which the API leaves out when there are none. */
+/** Reads an object's labels, which the API omits if there are none. */
 final class Metadata {
     private Metadata() {}
 

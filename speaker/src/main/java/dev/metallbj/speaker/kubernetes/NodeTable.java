@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The nodes, as far as the election asks. Written by the client's callback thread, read by any. */
+/** The Node fields that the election needs. Written by the client's callback thread, and read by any thread. */
 final class NodeTable {
     private final Map<String, NodeView> nodes = new ConcurrentHashMap<>();
-    /** Those that Kubernetes says are not ready, or not heard from. */
+    /** The Nodes that Kubernetes reports as not ready or unreachable. */
     private final Set<String> down = ConcurrentHashMap.newKeySet();
 
     private final String own;
@@ -23,10 +23,10 @@ final class NodeTable {
     private volatile Optional<String> ownUid = Optional.empty();
 
     /**
-     * Nothing is known yet.
+     * Creates an empty table.
      *
-     * @param own name of this speaker's node
-     * @param onChange called when a node changed in a way that can matter; heartbeats do not
+     * @param own this speaker's node name
+     * @param onChange called for relevant changes of a Node, which excludes heartbeats
      */
     NodeTable(String own, Runnable onChange) {
         this.own = own;
@@ -38,12 +38,12 @@ final class NodeTable {
         return hasBeenReady;
     }
 
-    /** This speaker's own; empty when it is not known, or deleted. */
+    /** Returns this speaker's Node; empty if it is unknown or deleted. */
     Optional<NodeView> own() {
         return Optional.ofNullable(nodes.get(own));
     }
 
-    /** The uid of its Node. */
+    /** Returns the UID of this speaker's Node. */
     Optional<String> ownUid() {
         return ownUid;
     }
@@ -52,7 +52,7 @@ final class NodeTable {
         return List.copyOf(nodes.values());
     }
 
-    /** Whether there is a node of this name, and nobody says that it is not ready. */
+    /** Returns whether the Node exists and is not reported as NotReady. */
     boolean isUp(String name) {
         return nodes.containsKey(name) && !down.contains(name);
     }

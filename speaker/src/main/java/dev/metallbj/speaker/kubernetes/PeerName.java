@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A BGPPeer of which only the name is read, to know that there is one. */
+/** A BGPPeer with only its name, which is enough to detect that one exists. */
 @Group(MetallbResource.GROUP)
 @Version("v1beta2")
 @Kind("BGPPeer")

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which nodes are members without gossip: those whose speaker's Pod is well. While the API server is away it keeps what it has. Every node is one as long as
- * the Pods cannot be read, or none has the labels; a line in the log says so.
+ * Provides the membership without gossip: the nodes with a healthy speaker Pod. It keeps the last state while the API
+ * server is unreachable. If the Pods cannot be read or none matches the selector, it logs that and every node counts.
  */
 public final class PodMembers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodMembers.class);
 
-    /** A list that has failed is asked for again after at most 8 s. */
-    private static final long PATIENCE = Duration.ofSeconds(10).toNanos();
+    /** A failed list request is retried within 8 s. */
+    private static final long SYNC_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
     private static final int SHOWN = 20;
 
@@ -37,10 +37,10 @@ public final class PodMembers implements AutoCloseable {
     private boolean givenUp;
 
     /**
-     * Declares the watch; {@link #start} begins it.
+     * Creates the watch, which {@link #start} starts.
      *
-     * @param client through which nobody else watches Pods
-     * @param labels label selector of the speakers' Pods ({@code --ml-labels}), not empty
+     * @param client a client that has no other Pod watch
+     * @param labels the label selector of the speaker Pods ({@code --ml-labels}); must not be empty
      * @param onChange runs on the client's callback thread when {@link #members} has changed; must not block
      * @param nanoTime monotonic nanoseconds
      */
@@ -55,9 +55,10 @@ public final class PodMembers implements AutoCloseable {
         this.labels = labels;
         this.onChange = onChange;
         this.nanoTime = nanoTime;
-        // What a watch tells is read as the class that the client knows for the kind.
+        // Watch events are deserialized into the class that is registered for their kind.
         client.getKubernetesSerialization().registerKubernetesResource(PodReadiness.class);
-        // Not with the other caches: those are read one after the other, and here a missing right must not keep them.
+        // The other caches sync one after another, so a missing RBAC permission here would block them if they shared
+        // this.
         this.informers = new Informers(client);
         this.pods = informers.add(Selection.in(namespace, PodReadiness.class).with(labels), change -> {
             metrics.updated();
@@ -65,19 +66,19 @@ public final class PodMembers implements AutoCloseable {
         });
     }
 
-    /** Begins to read; returns at once, also when the API server is not there yet. */
+    /** Starts the watch. Returns immediately, even if the API server is unreachable. */
     void start() {
         informers.start(this::read);
     }
 
-    /** Any thread. */
+    /** Returns the current members. Thread-safe. */
     Members members() {
         return pods.synced() ? table.members() : Members.EVERY_NODE;
     }
 
     /**
-     * Whether {@link #members} is to be used: the Pods have been read, or do not come. To be asked again and again from when all else has been read, by one
-     * thread.
+     * Returns whether {@link #members} can be used, because the Pods have been read or the wait has timed out. One
+     * thread should poll this after the other caches have synced.
      */
     boolean isSettled() {
         if (givenUp || pods.synced()) {
@@ -88,7 +89,7 @@ public final class PodMembers implements AutoCloseable {
             awaited = true;
             awaitedSince = now;
         }
-        givenUp = now - awaitedSince >= PATIENCE;
+        givenUp = now - awaitedSince >= SYNC_TIMEOUT;
         if (givenUp) {
             sayUnknown("cannot read the speaker Pods");
         }

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A Pod, as far as whether its program answers goes. The setters are for the deserialiser only. */
+/** The Pod fields that show whether its speaker is running and ready. The setters are only for deserialization. */
 @Group("")
 @Version("v1")
 @Kind("Pod")
@@ -26,7 +26,7 @@ final class PodReadiness extends SlimObject implements Namespaced {
     private boolean running;
     private boolean ready;
 
-    /** {@code status}, of which nothing else is kept. */
+    /** The fields of {@code status} that are kept. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Status(@Nullable String phase, @Nullable List<Condition> conditions) {
         private boolean isReady() {
@@ -46,20 +46,17 @@ final class PodReadiness extends SlimObject implements Namespaced {
         ready = status.isReady();
     }
 
-    /** Name of the node that it is bound to; empty before. */
+    /** Returns the Pod's node name; empty until it is scheduled. */
     String node() {
         return node;
     }
 
-    /** Whether its program has been started and may live: it was not told to end, and has not. */
+    /** Returns whether the Pod has started, and is neither terminating nor finished. */
     boolean isRunning() {
         return running && getMetadata().getDeletionTimestamp() == null;
     }
 
-    /**
-     * Whether its program also says that it can do its work, and its node still reports: Kubernetes takes the condition Ready from the Pods of a node that
-     * it does not hear of any more.
-     */
+    /** Returns whether the Pod is also Ready. Kubernetes clears that condition when the Pod's node stops reporting. */
     boolean isReady() {
         return ready && isRunning();
     }

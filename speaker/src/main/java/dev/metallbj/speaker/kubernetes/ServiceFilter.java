@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which Services are ours, and what the election needs to know of them (behaviour 2 and 3).
+ * Selects the Services that this speaker handles, and extracts the election's inputs (behaviour 2 and 3).
  *
- * @param loadBalancerClass {@code --lb-class}; empty = Services without a class
+ * @param loadBalancerClass {@code --lb-class}; empty selects Services without a class
  */
 record ServiceFilter(String loadBalancerClass) {
     private static final String SHARED_IP = "metallb.io/allow-shared-ip";

@@ -6,7 +6,9 @@ import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** How far the Services have been read. Written by the client's callback thread, read by any. */
+/**
+ * Tracks the newest resourceVersions that were read. Written by the client's callback thread, and read by any thread.
+ */
 final class ServiceRevisions {
     private volatile Revisions read = Revisions.NONE;
 
@@ -34,7 +36,7 @@ final class ServiceRevisions {
         try {
             return version == null ? 0 : Long.parseLong(version);
         } catch (NumberFormatException e) {
-            return 0; // The API does not promise numbers.
+            return 0; // The API does not guarantee a numeric resourceVersion.
         }
     }
 
@@ -42,15 +44,15 @@ final class ServiceRevisions {
         return read;
     }
 
-    /** Takes in a change of one Service. */
+    /** Records a change of a Service. */
     void accept(Change<Service> change) {
         Service service = change.object();
         long revision = service.revision();
         observe(revision, change.before().map(Service::revision).orElse(0L));
         if (change.kind() == Change.Kind.DELETED) {
-            return; // as it was last
+            return; // A deleted object is reported in its last state.
         }
-        // A store that was restored begins anew at a lower revision.
+        // After etcd is restored, resourceVersions continue from a lower value.
         boolean isRestored =
                 change.before().filter(before -> revision < before.revision()).isPresent();
         Revisions last = isRestored ? Revisions.NONE : read;

@@ -19,25 +19,26 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The speaker Pods, one for each node. Of several on a node, as during a rolling update, the newest running one counts; one that is being
- * deleted counts as long as there is no other, because its speaker still lives. Written by the client's callback thread, read by any.
+ * Keeps one speaker Pod per node. If a node has several, as during a rolling update, the newest running one counts. A
+ * terminating Pod counts while there is no other, because its speaker still runs. Written by the client's callback
+ * thread, and read by any thread.
  */
 final class SpeakerPodTable {
     private static final String VERSION_LABEL = "app.kubernetes.io/version";
 
-    /** How the speaker's container is called among others, in MetalLB and here. */
+    /** The name of the speaker container, both in MetalLB and here. */
     private static final String CONTAINER = "speaker";
 
     private final Map<String, Candidate> candidates = new HashMap<>();
     private final Map<String, SpeakerPod> byNode = new ConcurrentHashMap<>();
     private final Runnable onChange;
 
-    /** @param onChange called when what {@link #all} returns has changed; most changes of a Pod change nothing */
+    /** @param onChange called when the result of {@link #all} changes, which most Pod changes do not cause */
     SpeakerPodTable(Runnable onChange) {
         this.onChange = onChange;
     }
 
-    /** One for each node that has a Pod with an address. */
+    /** Returns one Pod for each node that has a Pod with an IP. */
     Collection<SpeakerPod> all() {
         return List.copyOf(byNode.values());
     }
@@ -46,14 +47,14 @@ final class SpeakerPodTable {
         Optional<Candidate> now = change.kind() == Change.Kind.DELETED ? Optional.empty() : candidate(change.object());
         Candidate before = now.isPresent() ? candidates.put(change.key(), now.get()) : candidates.remove(change.key());
         boolean changed = now.isPresent() && choose(now.get().pod.node());
-        // A Pod never moves, but one of the same name may come to another node.
+        // A Pod never moves, but a new one with the same name may be on another node.
         changed |= before != null && choose(before.pod.node());
         if (changed) {
             onChange.run();
         }
     }
 
-    /** Whether the answer for this node is another one now. */
+    /** Selects the node's Pod. Returns whether the selection changed. */
     private boolean choose(String node) {
         Optional<SpeakerPod> best = candidates.values().stream()
                 .filter(one -> one.pod.node().equals(node))
@@ -63,7 +64,7 @@ final class SpeakerPodTable {
         return !best.equals(Optional.ofNullable(before));
     }
 
-    /** Empty for a Pod whose speaker cannot live: not bound to a node, without an address yet, or ended. */
+    /** Returns empty for a Pod whose speaker cannot be running: it is unscheduled, has no IP yet, or has finished. */
     private static Optional<Candidate> candidate(Pod pod) {
         PodStatus status = pod.getStatus();
         String node = pod.getSpec().nodeName();
@@ -98,9 +99,9 @@ final class SpeakerPodTable {
     }
 
     /**
-     * A Pod that may be the one of its node.
+     * A Pod that may be selected for its node.
      *
-     * @param created as the API writes times, which sorts like the times
+     * @param created the creation timestamp in the API's format, which sorts chronologically
      */
     private record Candidate(SpeakerPod pod, boolean running, boolean deleting, String created, String name) {
         static final Comparator<Candidate> ORDER = Comparator.comparing(Candidate::running)

@@ -1,9 +1,10 @@
 /**
- * The cluster, as the speaker sees it.
+ * The speaker's view of the cluster.
  *
- * <p>Owns: the caches of Services, EndpointSlices, Nodes, pools, advertisements and the speakers' Pods, and their translation into the values of {@link
- * dev.metallbj.election} and {@link dev.metallbj.config}. An edge: listeners run on the client's callback thread, look-ups on the
- * announcer's loop thread. Must not know: who wins, links, frames. Source: behaviour 2, 3, 5 and 6.
+ * <p>This package caches Services, EndpointSlices, Nodes, pools, advertisements and speaker Pods, and converts them to
+ * the types of {@link dev.metallbj.election} and {@link dev.metallbj.config}. Listeners run on the client's callback
+ * thread, and lookups on the announcer's loop thread. It must not depend on election results, interfaces or frames. See
+ * behaviour 2, 3, 5 and 6.
  */
 @NullMarked
 package dev.metallbj.speaker.kubernetes;

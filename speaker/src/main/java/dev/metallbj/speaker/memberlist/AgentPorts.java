@@ -9,14 +9,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What gossip asks of the rest of the speaker. All are called on the gossip thread and must not block.
+ * The callbacks from gossip to the rest of the speaker. All run on the gossip thread and must not block.
  *
- * @param pods the speaker Pods that exist, this node's own included or not; asked after {@link MemberlistGossip#podsChanged}
- * @param nodes the names of the cluster's nodes, none while they are not known; asked after {@link MemberlistGossip#nodesChanged}
- * @param isNodeUp whether Kubernetes hears from the node of this name: then its speaker should be there
- * @param onChange called after another group was published
- * @param turned called at each turn of the loop, at least every few seconds
- * @param testimonies told which interface of this node has sent a frame in the name of another one that has arrived
+ * @param pods supplies the speaker Pods, with or without this node's; called after {@link MemberlistGossip#podsChanged}
+ * @param nodes supplies the node names, empty while unknown; called after {@link MemberlistGossip#nodesChanged}
+ * @param isNodeUp whether the node reports to Kubernetes, in which case its speaker should be running
+ * @param onChange called after a new group snapshot is published
+ * @param turned called in each loop iteration, at least every few seconds
+ * @param testimonies receives the MAC address of each interface whose anti-spoofing check was acknowledged
  */
 public record AgentPorts(
         Supplier<? extends Collection<SpeakerPod>> pods,
@@ -27,7 +27,7 @@ public record AgentPorts(
         Consumer<MacAddress> testimonies,
         MemberlistMetrics metrics,
         Problems problems) {
-    /** For a group outside of a cluster, in which every member counts. */
+    /** Creates the callbacks for a group outside a cluster, in which every member counts. */
     public AgentPorts(
             Supplier<? extends Collection<SpeakerPod>> pods,
             Runnable onChange,

@@ -4,11 +4,11 @@ import dev.metallbj.memberlist.Problem;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 
-/** What a user can put right about gossip: the name of the event on the speaker's Pod, and what to do. */
+/** The gossip problems that a user can fix, each with its Event reason and suggested fix. */
 public enum GossipProblem {
-    /** The file of gossip's parameters has something in it that cannot be used. */
+    /** The gossip configuration file has an invalid value. */
     BAD_CONFIG("GossipBadConfig", Severity.WARNING, "Fix the file given by --ml-config-file, and restart the speakers"),
-    /** See {@link Problem}, as all that follow. */
+    /** This and the following constants correspond to those of {@link Problem}. */
     WRONG_KEY("GossipWrongKey", Severity.ERROR, Remedies.KEY),
     NOT_ENCRYPTED("GossipNotEncrypted", Severity.ERROR, Remedies.KEY),
     NO_KEY("GossipNoKey", Severity.ERROR, Remedies.KEY),
@@ -49,12 +49,12 @@ public enum GossipProblem {
         return valueOf(problem.name());
     }
 
-    /** One word in camel case, for events. */
+    /** Returns the Event reason. */
     public String reason() {
         return reason;
     }
 
-    /** The agent's text, and what to do about it here unless that says it. */
+    /** Returns the agent's message, with the suggested fix appended unless it already has one. */
     String message(String text) {
         return switch (this) {
             case BAD_CONFIG, UDP_BLOCKED, TCP_BLOCKED, EXCHANGE_REFUSED -> text;
@@ -63,7 +63,7 @@ public enum GossipProblem {
     }
 
     /**
-     * The same as a part of what is reported of this node.
+     * Returns the problem as an entry of this node's report.
      *
      * @param subject see {@link NodeReport.Problem}
      */

@@ -10,14 +10,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Says who comes and goes, a bounded number in a time: whoever can invent members can have them come and go without end, and a line costs more
- * than the member. For the gossip thread.
+ * Logs members that join and leave, with a rate limit. An attacker who can forge members could otherwise cause endless
+ * log lines, each of which costs more than the member. Used by the gossip thread.
  */
 final class MemberLog {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
     private static final long PERIOD = Duration.ofSeconds(10).toNanos();
 
-    /** So many lines in that time; the rest are counted. */
+    /** The maximum number of lines per period. The rest are only counted. */
     private static final int LINES = 256;
 
     private long periodEnds;
@@ -42,7 +42,7 @@ final class MemberLog {
         }
     }
 
-    /** A stranger is no speaker. */
+    /** Returns the log level, which depends on whether the member is a known speaker. */
     private static Level level(Member member) {
         return member.isStranger() ? Level.DEBUG : Level.INFO;
     }
@@ -58,7 +58,7 @@ final class MemberLog {
         return ++changes <= LINES;
     }
 
-    /** To be called now and then: says how many were not named. */
+    /** Logs how many lines were suppressed. Call it periodically. */
     void flush(long now) {
         if (changes == 0 || now - periodEnds < 0) {
             return;

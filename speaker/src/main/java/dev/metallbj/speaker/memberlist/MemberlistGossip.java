@@ -38,7 +38,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This speaker's part in gossip. Any thread; nothing blocks but {@link #awaitLeft} and {@link #close}. */
+/** Implements {@link Gossip} with a memberlist agent. Thread-safe; only {@link #awaitLeft} and {@link #close} block. */
 public final class MemberlistGossip implements Gossip, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
@@ -51,15 +51,15 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private volatile Optional<MemberMeta> own = Optional.empty();
     private volatile BiConsumer<MemberMeta, Group> observer = (_, _) -> {};
 
-    /** What the agent has published, and what that is for us. */
+    /** A view that the agent has published, and the group derived from it. */
     private record Seen(View view, Group group) {}
 
     /**
-     * Makes the agent; {@link #start} starts its thread, {@link #open} opens its port.
+     * Creates the agent. {@link #start} starts its thread, and {@link #open} opens its port.
      *
-     * @param node name of this node
-     * @param bindAddress where it listens, and what it tells others
-     * @param port for UDP and TCP
+     * @param node this node's name
+     * @param bindAddress the address to listen on and to advertise
+     * @param port the UDP and TCP port
      */
     public MemberlistGossip(String node, IpAddress bindAddress, int port, GossipSettings settings, AgentPorts ports) {
         this(node, bindAddress, port, settings, ports, MemberlistAgent::new, System::nanoTime);
@@ -100,7 +100,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         return InetAddress.ofLiteral(address.toString());
     }
 
-    /** Starts the thread; once. Until {@link #open} it only turns. */
+    /** Starts the thread, which is idle until {@link #open}. Call it once. */
     public void start() {
         agent.start();
     }
@@ -115,12 +115,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         own.ifPresent(meta -> observer.accept(meta, group()));
     }
 
-    /** The speaker Pods changed. They are read at {@link #open} too. */
+    /** Records that the speaker Pods changed. {@link #open} also reads them. */
     public void podsChanged() {
         agent.peersChanged();
     }
 
-    /** The cluster's nodes changed. They are read at {@link #open} too. */
+    /** Records that the cluster's nodes changed. {@link #open} also reads them. */
     public void nodesChanged() {
         agent.nodesChanged();
     }
@@ -141,7 +141,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         return last.group;
     }
 
-    /** @param members those that were translated before, to {@code known}: what they say about themselves need not be read again */
+    /** @param members the members from which {@code known} was derived, so that their metadata is not decoded again */
     private static Group group(View view, Map<String, Member> members, Map<String, Peer> known) {
         Map<String, Peer> peers = HashMap.newHashMap(view.peers().size());
         view.peers().forEach((node, member) -> {
@@ -237,11 +237,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         agent.close();
     }
 
-    /** What the agent asks and tells, on its thread. */
+    /** The agent's callbacks, which run on its thread. */
     private final class Application implements Delegate {
         private final MemberLog log = new MemberLog();
 
-        /** The Pods' addresses of the family in which this node listens; the others cannot be reached from here. */
+        /** Returns the Pod IPs in the family of the bind address. IPs of the other family are unreachable. */
         @Override
         public Map<String, InetAddress> peers() {
             Map<String, InetAddress> peers = new HashMap<>();
@@ -292,7 +292,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         public void turned() {
             long now = nanoTime.getAsLong();
             if (stops.running(now)) {
-                // Nothing is answered until the announcer has looked.
+                // No replies are sent until the announcer has run.
                 ports.onChange().run();
             }
             log.flush(now);
@@ -313,7 +313,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
             for (SpeakerPod pod : ports.pods().get()) {
                 pod.addresses().forEach(address -> nodes.put(address.toString(), pod.node()));
             }
-            // Whoever can invent addresses must not have each of them reported.
+            // Bounded, so that forged addresses cannot cause unlimited reports.
             Map<List<Object>, NodeReport.Problem> reported = new LinkedHashMap<>();
             for (PresentProblem one : present) {
                 boolean isAddress =

@@ -46,10 +46,10 @@ public final class MemberlistMetrics implements Meter {
     private final Map<GossipProblem, Counter> problems;
     private final Map<Transport, Traffic> traffic = new EnumMap<>(Transport.class);
 
-    /** What goes over one transport. */
+    /** The traffic counters of one transport. */
     private record Traffic(Counter packetsSent, Counter bytesSent, Counter packetsReceived, Counter bytesReceived) {}
 
-    /** Declares the families. */
+    /** Registers the metric families. */
     public MemberlistMetrics(Metrics metrics) {
         members = metrics.gauge("metallb_memberlist_members", "Number of known members, including this one", "state");
         queue = metrics.gauge("metallb_memberlist_queue_length", "Number of broadcasts queued for gossip");
@@ -153,7 +153,7 @@ public final class MemberlistMetrics implements Meter {
         problem(GossipProblem.of(problem));
     }
 
-    /** Something showed that a user can put right. */
+    /** Counts a problem that a user can fix. */
     public void problem(GossipProblem problem) {
         add(problems, problem, 1);
     }

@@ -3,16 +3,16 @@ package dev.metallbj.speaker.memberlist;
 import dev.metallbj.runtime.report.NodeReport;
 import java.util.List;
 
-/** Tells users of something to put right, where they look: an event on the speaker's own Pod. Called on the gossip thread; must not block. */
+/** Reports gossip problems to users as Events on the speaker's Pod. Called on the gossip thread; must not block. */
 @FunctionalInterface
 public interface Problems {
     /**
-     * It is logged and counted already. Called at most once in ten minutes for the same thing.
+     * Reports a problem that has already been logged and counted. Called at most once in ten minutes per problem.
      *
-     * @param message for a person: object, field, value, and what would be right
+     * @param message names the object, the field, the value and the expected value
      */
     void report(GossipProblem problem, String message);
 
-    /** All that is wrong with gossip at present; called when that changes. */
+    /** Called with all current gossip problems whenever they change. */
     default void present(List<NodeReport.Problem> problems) {}
 }

@@ -1,8 +1,9 @@
 /**
- * Gossip as the speakers use it: the agent of the module {@code memberlist} on one side, {@link dev.metallbj.speaker.gossip.Gossip} on the other.
+ * Adapts the agent of the {@code memberlist} module to {@link dev.metallbj.speaker.gossip.Gossip}.
  *
- * <p>Owns: which Pods and nodes the agent is told of, the series {@code metallb_memberlist_*}, and what users are told. Runs on the agent's thread. Must not
- * know: the election, what a change of the group means. Source: docs/development/gossip.md; behaviour 6.5 to 6.7.
+ * <p>This package passes Pods and nodes to the agent, exports the {@code metallb_memberlist_*} metrics and reports
+ * problems to users. It runs on the agent's thread, and must not depend on the election or interpret membership
+ * changes. See docs/development/gossip.md and behaviour 6.5 to 6.7.
  */
 @NullMarked
 package dev.metallbj.speaker.memberlist;

@@ -1,10 +1,11 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * What the packet path asks about an address: an immutable snapshot of what this speaker announces.
+ * An immutable snapshot of the IPs that this speaker announces.
  *
- * <p>Asked on the capture threads for each frame, so an implementation must not allocate, block or change; {@link Ipv4Map} and {@link Ipv6Map}
- * do this. An IPv4 address is its four bytes in network order, an IPv6 address its upper and lower eight.
+ * <p>The capture threads query it for each frame, so an implementation must not allocate, block or change; see
+ * {@link Ipv4Map} and {@link Ipv6Map}. An IPv4 address is passed as four bytes in network order, and an IPv6 address as
+ * its upper and lower eight bytes.
  */
 public interface AnnouncedAddresses {
     /** Where an address is announced, as seen from one interface. */
@@ -17,29 +18,29 @@ public interface AnnouncedAddresses {
         NOWHERE
     }
 
-    /** Where the IPv4 address is announced. */
+    /** Returns where the IPv4 address is announced. */
     Presence presence(int ip, String interfaceName);
 
-    /** Where the IPv6 address is announced. */
+    /** Returns where the IPv6 address is announced. */
     Presence presence(long high, long low, String interfaceName);
 
     /**
-     * The hardware address to answer with, as in {@link MacAddress#bits}.
+     * Returns the MAC address to reply with for an IPv4 address, as in {@link MacAddress#bits}.
      *
-     * @param own of the interface; another one is said while this speaker stands in for a node (behaviour 6.9)
+     * @param own the interface's own address, which is used except during a stand-in (behaviour 6.9)
      */
     default long mac(int ip, String interfaceName, long own) {
         return own;
     }
 
-    /** As above, for an IPv6 address. */
+    /** Returns the MAC address to reply with for an IPv6 address. */
     default long mac(long high, long low, String interfaceName, long own) {
         return own;
     }
 
-    /** Whether it matters to the Announcer who else says that he has this IPv4 address. */
+    /** Returns whether the announcer needs other hosts' claims for the IPv4 address. */
     boolean watches(int ip);
 
-    /** Whether it matters to the Announcer who else says that he has this IPv6 address. */
+    /** Returns whether the announcer needs other hosts' claims for the IPv6 address. */
     boolean watches(long high, long low);
 }

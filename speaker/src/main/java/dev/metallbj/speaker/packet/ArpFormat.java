@@ -1,10 +1,10 @@
 package dev.metallbj.speaker.packet;
 
-/** Whether a captured frame is an ARP packet for IPv4 over Ethernet that can be read, and if not, why (RFC 826, behaviour 12). */
+/** The result of validating a captured frame as an ARP packet for IPv4 over Ethernet (RFC 826, behaviour 12). */
 public enum ArpFormat {
     /** Every field of {@link ArpView} may be read. */
     VALID,
-    /** Ends before the last field. */
+    /** The frame ends before the last field. */
     TRUNCATED,
     /** Carries an IEEE 802.1Q or 802.1ad tag, so it belongs to another interface. */
     VLAN_TAGGED,
@@ -18,10 +18,10 @@ public enum ArpFormat {
     WRONG_ADDRESS_LENGTH;
 
     /**
-     * Judges a frame; never throws and allocates nothing.
+     * Validates a frame. Never throws and does not allocate.
      *
      * @param frame starts with the Ethernet header
-     * @param length how many bytes of {@code frame} were captured; what the array does not hold is not counted
+     * @param length the number of captured bytes; limited to the array's length
      */
     public static ArpFormat of(byte[] frame, int length) {
         int present = Math.min(length, frame.length);

@@ -3,18 +3,19 @@ package dev.metallbj.speaker.packet;
 import dev.metallbj.config.IpAddress;
 
 /**
- * An ARP packet for IPv4 over Ethernet with the header of its frame, as a value (RFC 826).
+ * An ARP packet for IPv4 over Ethernet, with its Ethernet header (RFC 826).
  *
- * <p>Hardware type, protocol type and the address lengths are not fields, because only 1, 0x0800, 6 and 4 are valid. For tests, logs and
- * everything that is not on the path of each frame; that path uses {@link ArpView} and {@link ArpWriter}.
+ * <p>The hardware type, protocol type and address lengths are not fields, because only 1, 0x0800, 6 and 4 are valid.
+ * This record is for tests, logs and other code outside the per-frame path, which uses {@link ArpView} and
+ * {@link ArpWriter}.
  *
- * @param destination of the Ethernet frame
- * @param source of the Ethernet frame; normally the same as {@code senderMac}
- * @param operation 0 to 65535; {@link ArpView#REQUEST}, {@link ArpView#REPLY} or another
- * @param senderMac sender hardware address
- * @param senderIp sender protocol address, IPv4; 0.0.0.0 in a probe
- * @param targetMac target hardware address; without meaning in a request
- * @param targetIp target protocol address, IPv4
+ * @param destination the Ethernet destination
+ * @param source the Ethernet source; normally equal to {@code senderMac}
+ * @param operation 0 to 65535, usually {@link ArpView#REQUEST} or {@link ArpView#REPLY}
+ * @param senderMac the sender hardware address
+ * @param senderIp the sender protocol address; 0.0.0.0 in a probe
+ * @param targetMac the target hardware address; ignored in a request
+ * @param targetIp the target protocol address
  */
 public record ArpPacket(
         MacAddress destination,
@@ -24,7 +25,7 @@ public record ArpPacket(
         IpAddress senderIp,
         MacAddress targetMac,
         IpAddress targetIp) {
-    /** What came out of {@link ArpPacket#decode}. */
+    /** The result of {@link ArpPacket#decode}. */
     public sealed interface Decoded {
         /** The frame could be read. */
         record Valid(ArpPacket packet) implements Decoded {}
@@ -44,7 +45,7 @@ public record ArpPacket(
     }
 
     /**
-     * Reads a frame; never throws, whatever the bytes.
+     * Decodes a frame. Never throws, for any input.
      *
      * @param frame starts with the Ethernet header
      * @param length how many bytes of {@code frame} were captured; padding after the packet is ignored
@@ -64,7 +65,7 @@ public record ArpPacket(
                 IpAddress.ofV4(ArpView.targetIp(frame))));
     }
 
-    /** A new frame of {@link EthernetFrame#MIN_LENGTH} bytes, padded with zeros. */
+    /** Returns a new frame of {@link EthernetFrame#MIN_LENGTH} bytes, padded with zeros. */
     public byte[] encode() {
         byte[] frame = new byte[EthernetFrame.MIN_LENGTH];
         ArpWriter.write(

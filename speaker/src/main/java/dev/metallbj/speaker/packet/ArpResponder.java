@@ -2,14 +2,14 @@ package dev.metallbj.speaker.packet;
 
 import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 
-/** Answers ARP requests (RFC 826; behaviour 6.1). */
+/** Replies to ARP requests (RFC 826; behaviour 6.1). */
 public final class ArpResponder implements Responder {
     private final String interfaceName;
     private final long mac;
 
     /**
-     * @param interfaceName as advertisements name it
-     * @param mac the interface's own
+     * @param interfaceName the interface's name, as used in advertisements
+     * @param mac the interface's MAC address
      */
     public ArpResponder(String interfaceName, MacAddress mac) {
         this.interfaceName = interfaceName;
@@ -37,7 +37,7 @@ public final class ArpResponder implements Responder {
 
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
-        // What another station says in the name of this one is a claim.
+        // A frame that another host sends on behalf of this interface is a claim too.
         if (ArpFormat.of(frame, length) != ArpFormat.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
@@ -64,7 +64,7 @@ public final class ArpResponder implements Responder {
         if (ArpView.operation(frame) != ArpView.REQUEST) {
             return Verdict.NOT_A_REQUEST;
         }
-        // Kernels ask again by unicast before an entry of their cache expires.
+        // Kernels send a unicast request before a cache entry expires.
         long destination = EthernetFrame.destination(frame);
         if (destination != mac && destination != MacAddress.BROADCAST.bits()) {
             return Verdict.OTHER_DESTINATION;

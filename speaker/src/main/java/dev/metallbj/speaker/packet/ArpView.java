@@ -1,16 +1,16 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * The fields of an ARP packet for IPv4 over Ethernet (RFC 826), read where they stand in a captured frame.
+ * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
  *
- * <p>Only for frames that {@link ArpFormat#of} calls {@link ArpFormat#VALID}; others give numbers without meaning or an
- * {@link ArrayIndexOutOfBoundsException}. Nothing here allocates: this is the path of every captured frame.
+ * <p>The frame must be {@link ArpFormat#VALID} according to {@link ArpFormat#of}. Any other frame gives meaningless
+ * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
  */
 public final class ArpView {
-    /** Operation of a question, "who has the target address?". */
+    /** The operation code of a request. */
     public static final int REQUEST = 1;
 
-    /** Operation of an answer. */
+    /** The operation code of a reply. */
     public static final int REPLY = 2;
 
     static final int HARDWARE_ETHERNET = 1;
@@ -30,7 +30,7 @@ public final class ArpView {
 
     private ArpView() {}
 
-    /** 0 to 65535; {@link #REQUEST}, {@link #REPLY}, or one of the others of RFC 5494. */
+    /** Returns the operation code, 0 to 65535: {@link #REQUEST}, {@link #REPLY}, or another one from RFC 5494. */
     public static int operation(byte[] frame) {
         return NetworkOrder.readU16(frame, OPERATION);
     }
@@ -45,7 +45,7 @@ public final class ArpView {
         return NetworkOrder.readU32(frame, SENDER_IP);
     }
 
-    /** The 48 bits of the target hardware address; without meaning in a request. */
+    /** The 48 bits of the target hardware address, which is ignored in a request. */
     public static long targetMac(byte[] frame) {
         return NetworkOrder.readU48(frame, TARGET_MAC);
     }
@@ -55,7 +55,7 @@ public final class ArpView {
         return NetworkOrder.readU32(frame, TARGET_IP);
     }
 
-    /** Whether sender and target address are the same and not 0.0.0.0: such a packet says something and asks nothing. */
+    /** Returns whether the packet is gratuitous: its sender and target addresses are equal and not 0.0.0.0. */
     public static boolean isGratuitous(byte[] frame) {
         int sender = senderIp(frame);
         return sender != 0 && sender == targetIp(frame);

@@ -3,11 +3,11 @@ package dev.metallbj.speaker.packet;
 import java.util.Arrays;
 
 /**
- * Writes the ARP frames that we send into a buffer of the caller, so that answering and bursts of many addresses allocate nothing.
+ * Writes ARP frames into the caller's buffer, so that replies and bursts of claims do not allocate.
  *
- * <p>Every method overwrites the first {@link EthernetFrame#MIN_LENGTH} bytes of the buffer, padding included, and throws
- * {@link ArrayIndexOutOfBoundsException} if it is shorter. MAC addresses are {@link MacAddress#bits}, IPv4 addresses their four bytes in
- * network order.
+ * <p>Every method overwrites the first {@link EthernetFrame#MIN_LENGTH} bytes of the buffer, including padding, and
+ * throws {@link ArrayIndexOutOfBoundsException} if it is shorter. MAC addresses are {@link MacAddress#bits}, and IPv4
+ * addresses are four bytes in network order.
  */
 public final class ArpWriter {
     private static final long BROADCAST = 0xffff_ffff_ffffL;
@@ -15,36 +15,36 @@ public final class ArpWriter {
     private ArpWriter() {}
 
     /**
-     * The answer to a request or probe: to the ARP sender's MAC, which is not always the Ethernet source (RFC 826 "swap hardware and
-     * protocol fields").
+     * Writes the reply to a request or probe. It goes to the sender hardware address, which can differ from the
+     * Ethernet source (RFC 826, "swap hardware and protocol fields").
      *
-     * @param request a {@link ArpFormat#VALID} request, not the same array as {@code out}
-     * @param mac of the interface that answers
+     * @param request a {@link ArpFormat#VALID} request, in another array than {@code out}
+     * @param mac the MAC address of the replying interface
      */
     public static void reply(byte[] out, byte[] request, long mac) {
         long asker = ArpView.senderMac(request);
         write(out, asker, mac, ArpView.REPLY, ArpView.targetIp(request), asker, ArpView.senderIp(request));
     }
 
-    /** "I have this IP" as a request (RFC 5227 section 2.3: ARP Announcement); broadcast. */
+    /** Writes a broadcast gratuitous request (RFC 5227 section 2.3: ARP Announcement). */
     public static void gratuitousRequest(byte[] out, long mac, int ip) {
         write(out, BROADCAST, mac, ArpView.REQUEST, ip, BROADCAST, ip);
     }
 
     /**
-     * "I have this IP" as a reply; broadcast. The target hardware address is the sender's own, because Linux ignores one of
-     * ff:ff:ff:ff:ff:ff for a second after the entry was last updated (behaviour 12).
+     * Writes a broadcast gratuitous reply. The target hardware address is the sender's own, because Linux ignores a
+     * reply with ff:ff:ff:ff:ff:ff for a second after the entry was last updated (behaviour 12).
      */
     public static void gratuitousReply(byte[] out, long mac, int ip) {
         write(out, BROADCAST, mac, ArpView.REPLY, ip, mac, ip);
     }
 
-    /** "Has anybody this IP?" from nobody's address, so that it changes no cache (RFC 5227 section 2.1.1: ARP Probe). */
+    /** Writes an ARP Probe. Its sender is 0.0.0.0, so it changes no cache (RFC 5227 section 2.1.1). */
     public static void probe(byte[] out, long destination, long mac, int ip) {
         write(out, destination, mac, ArpView.REQUEST, 0, 0, ip);
     }
 
-    /** Any ARP frame; sender hardware address and Ethernet source are both {@code source}. */
+    /** Writes an ARP frame with {@code source} as both the sender hardware address and the Ethernet source. */
     public static void write(
             byte[] out, long destination, long source, int operation, int senderIp, long targetMac, int targetIp) {
         EthernetFrame.writeHeader(out, destination, source, EthernetFrame.TYPE_ARP);

@@ -4,47 +4,47 @@ import dev.metallbj.config.IpAddress;
 import java.util.Optional;
 
 /**
- * Somebody says "I have this IP" (behaviour 7).
+ * A received frame in which a host states that it has an IP (behaviour 7).
  *
- * @param ip the address claimed, of either family
- * @param mac whoever claims it: in ARP the sender hardware address, in NDP the target link-layer address
- * @param station that sent the frame; another one than {@code mac} speaks in its name, as a proxy does
- * @param form how it was said
- * @param interfaceName of the interface on which it was heard
+ * @param ip the claimed IP, of either family
+ * @param mac the ARP sender hardware address or the NDP target link-layer address
+ * @param station the Ethernet source. It differs from {@code mac} if the sender acts as a proxy
+ * @param form the kind of frame
+ * @param interfaceName the interface on which it was received
  */
 public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form, String interfaceName) {
-    /** Somebody says it of itself. */
+    /** Creates a claim that a host makes for itself. */
     public Claim(IpAddress ip, MacAddress mac, Form form, String interfaceName) {
         this(ip, mac, mac, form, interfaceName);
     }
 
-    /** Whether it is said in the name of another station. */
+    /** Returns whether the claim was sent on behalf of another host. */
     public boolean isInAnotherName() {
         return !station.equals(mac);
     }
 
-    /** The same as if the station that sent it spoke of itself. */
+    /** Returns the same claim with the sender's own MAC address. */
     public Claim ofStation() {
         return new Claim(ip, station, form, interfaceName);
     }
 
-    /** How a claim was said. */
+    /** The kind of frame that carries a claim. */
     public enum Form {
         /** An ARP request whose sender and target are the same address (RFC 5227 section 2.3). */
         GRATUITOUS_REQUEST(true),
         /** An ARP reply whose sender and target are the same address. */
         GRATUITOUS_REPLY(true),
-        /** An ARP request for another address, sent from this one: the sender uses it (RFC 5227 section 2.4). */
+        /** An ARP request for another IP, which shows that the sender uses this one (RFC 5227 section 2.4). */
         REQUEST(false),
-        /** An ARP reply to a question; also the answer to our own probe. */
+        /** An ARP reply, including one to this speaker's probe. */
         REPLY(false),
-        /** A neighbour advertisement to everybody that answers no question (RFC 4861 section 7.2.6). */
+        /** An unsolicited neighbor advertisement to all nodes (RFC 4861 section 7.2.6). */
         UNSOLICITED_ADVERTISEMENT(true),
-        /** A neighbour advertisement that answers a question; also the answer to our own. */
+        /** A solicited neighbor advertisement, including one in reply to this speaker's probe. */
         SOLICITED_ADVERTISEMENT(false),
-        /** A neighbour solicitation from nobody's address: the sender is about to use it (RFC 4862 section 5.4.2). */
+        /** A solicitation from the unspecified address: the sender is about to use the IP (RFC 4862 section 5.4.2). */
         DUPLICATE_ADDRESS_DETECTION(false),
-        /** Said unasked to this station alone and in the name of another: it asks whether such frames pass (behaviour 6.9). */
+        /** An anti-spoofing check: an unsolicited unicast claim on behalf of another host (behaviour 6.9). */
         PASSAGE_TEST(false);
 
         private final boolean gratuitous;
@@ -53,19 +53,19 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
             this.gratuitous = gratuitous;
         }
 
-        /** Whether it was said unasked to everybody, as a speaker does that announces. */
+        /** Returns whether the claim is unsolicited and sent to all hosts, like those of an announcing speaker. */
         public boolean isGratuitous() {
             return gratuitous;
         }
     }
 
     /**
-     * The claim in a captured ARP or NDP frame; empty when it is not readable or claims nothing: a probe (its sender is 0.0.0.0, RFC 5227 section
-     * 1.1), an ARP operation that is neither request nor reply, a solicitation of somebody who has an address. Allocates; ask
-     * {@link Responder#isForeignClaim} first.
+     * Returns the claim in a captured ARP or NDP frame. The result is empty if the frame is invalid or claims nothing:
+     * an ARP probe (sender 0.0.0.0, RFC 5227 section 1.1), an operation other than request or reply, or a solicitation
+     * with a source address. This method allocates, so call {@link Responder#isForeignClaim} first.
      *
-     * @param length how many bytes of {@code frame} were captured
-     * @param interfaceName where it was
+     * @param length the number of captured bytes
+     * @param interfaceName the interface on which the frame was captured
      */
     public static Optional<Claim> read(byte[] frame, int length, String interfaceName) {
         if (ArpFormat.of(frame, length) == ArpFormat.VALID) {
@@ -74,7 +74,10 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
         return NdpFormat.of(frame, length) == NdpFormat.VALID ? readNdp(frame, interfaceName) : Optional.empty();
     }
 
-    /** Whether a frame that is {@link ArpFormat#VALID} or {@link NdpFormat#VALID} is a {@link Form#PASSAGE_TEST}. Allocates nothing. */
+    /**
+     * Returns whether a frame that is {@link ArpFormat#VALID} or {@link NdpFormat#VALID} is a
+     * {@link Form#PASSAGE_TEST}. Does not allocate.
+     */
     private static boolean isPassageTest(byte[] frame) {
         if (!EthernetFrame.isUnicast(frame)) {
             return false;
@@ -127,7 +130,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
                 : Optional.empty();
     }
 
-    // Without the option the frame's sender is meant (RFC 4861 section 4.4).
+    // Without a link-layer address option, the Ethernet source applies (RFC 4861 section 4.4).
     private static Claim ofTarget(byte[] frame, Form form, String interfaceName) {
         long said = NdpView.linkLayerAddress(frame);
         long station = EthernetFrame.source(frame);

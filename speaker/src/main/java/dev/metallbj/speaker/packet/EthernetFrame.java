@@ -1,16 +1,17 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * The Ethernet II header of a frame that starts at index 0 of a byte array: six bytes destination, six bytes source, two bytes EtherType.
+ * Reads and writes the Ethernet II header at index 0 of a byte array: six bytes of destination, six bytes of source and
+ * two bytes of EtherType.
  *
- * <p>The readers need {@link #HEADER_LENGTH} bytes and throw {@link ArrayIndexOutOfBoundsException} for less; {@link ArpFormat#of} says
- * whether they are there. None of them allocates.
+ * <p>The readers need {@link #HEADER_LENGTH} bytes, which {@link ArpFormat#of} checks, and otherwise throw
+ * {@link ArrayIndexOutOfBoundsException}. None of them allocates.
  */
 public final class EthernetFrame {
     /** Length of the header without a VLAN tag, in bytes. */
     public static final int HEADER_LENGTH = 14;
 
-    /** The shortest frame on the wire without its check sequence, in bytes; what is shorter is padded with zeros. */
+    /** The minimum frame length without the check sequence, in bytes. Shorter frames are padded with zeros. */
     public static final int MIN_LENGTH = 60;
 
     /** EtherType of ARP (RFC 826). */
@@ -42,38 +43,38 @@ public final class EthernetFrame {
         return NetworkOrder.readU48(frame, SOURCE);
     }
 
-    /** Says that another station sends the frame than the one that it was written for, as a proxy does. */
+    /** Overwrites the Ethernet source, for a frame that is sent on behalf of another host. */
     public static void writeSource(byte[] frame, long source) {
         NetworkOrder.writeU48(frame, SOURCE, source);
     }
 
-    /** As {@link #writeSource}, for the station that gets it. */
+    /** Overwrites the Ethernet destination. */
     public static void writeDestination(byte[] frame, long destination) {
         NetworkOrder.writeU48(frame, 0, destination);
     }
 
-    /** Whether it goes to one station only. */
+    /** Returns whether the destination is a unicast address. */
     static boolean isUnicast(byte[] frame) {
         return (frame[0] & 1) == 0;
     }
 
-    /** 0 to 65535. */
+    /** Returns the EtherType, 0 to 65535. */
     public static int etherType(byte[] frame) {
         return NetworkOrder.readU16(frame, TYPE);
     }
 
-    /** Whether a VLAN tag stands in place of the EtherType. */
+    /** Returns whether the frame has a VLAN tag. */
     static boolean isTagged(byte[] frame) {
         int type = etherType(frame);
         return type == TYPE_VLAN || type == TYPE_SERVICE_VLAN;
     }
 
     /**
-     * Takes a tag with the VLAN ID 0 out of the frame, in place. Such a tag says a priority and no VLAN, so the frame belongs to the untagged network
-     * (IEEE 802.1Q), as it does for the kernel. Any other frame stays as it is.
+     * Removes a tag with VLAN ID 0 in place, and leaves any other frame unchanged. Such a tag carries only a priority,
+     * so the frame belongs to the untagged network (IEEE 802.1Q). The kernel treats it in the same way.
      *
-     * @param length how many bytes of {@code frame} were captured
-     * @return how many are left
+     * @param length the number of captured bytes
+     * @return the remaining length
      */
     public static int withoutPriority(byte[] frame, int length) {
         if (length < HEADER_LENGTH + TAG_LENGTH

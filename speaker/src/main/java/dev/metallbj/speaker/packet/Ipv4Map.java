@@ -4,24 +4,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map from IPv4 addresses to values, made for a look-up per captured frame: no boxing, no allocation, one array walk.
+ * An immutable map with IPv4 addresses as keys. Lookups run for every captured frame, so they do not box or allocate.
  *
- * <p>Open addressing with linear probing, at most half full. May be shared between threads. Keys are the four bytes of the address in
- * network order.
+ * <p>It uses open addressing with linear probing, and is at most half full. Keys are four bytes in network order.
+ * Thread-safe.
  *
- * @param <V> what is known of an address
+ * @param <V> the value type
  */
 public final class Ipv4Map<V> {
     private final int[] keys;
-    // A slot is free where its value is null; 0.0.0.0 is a key like any other.
+    // A null value marks a free slot, because 0.0.0.0 is a valid key.
     private final @Nullable Object[] values;
     private final int shift;
     private final int size;
 
     public Ipv4Map(Map<Integer, ? extends V> entries) {
         size = entries.size();
-        // 32 - log2(capacity), as the upper bits of the hash choose the slot; at least two slots, because a shift by 32
-        // is none.
+        // The upper bits of the hash select the slot, so the shift is 32 - log2(capacity). There are at least two
+        // slots, because a shift by 32 has no effect.
         shift = Integer.numberOfLeadingZeros(Math.max(1, size * 2 - 1));
         keys = new int[1 << (32 - shift)];
         values = new Object[keys.length];
@@ -66,7 +66,7 @@ public final class Ipv4Map<V> {
         return slot + 1 & keys.length - 1;
     }
 
-    // Fibonacci hashing: neighbours in a pool, which differ in the lowest bits only, are spread over the whole table.
+    // Fibonacci hashing spreads adjacent IPs, which differ only in the lowest bits, over the whole table.
     private int slot(int ip) {
         return ip * 0x9e37_79b1 >>> shift;
     }

@@ -5,25 +5,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map from IPv6 addresses to values, made for a look-up per captured frame: no boxing, no allocation, one array walk.
+ * An immutable map with IPv6 addresses as keys. Lookups run for every captured frame, so they do not box or allocate.
  *
- * <p>Open addressing with linear probing, at most half full. May be shared between threads. Keys are the
- * addresses as two longs, the upper half first.
+ * <p>It uses open addressing with linear probing, and is at most half full. Keys are two longs, the upper half first.
+ * Thread-safe.
  *
- * @param <V> what is known of an address
+ * @param <V> the value type
  */
 public final class Ipv6Map<V> {
-    // Upper half, lower half, of one slot after the other.
+    // Two entries per slot: the upper half, then the lower half.
     private final long[] keys;
-    // A slot is free where its value is null; :: is a key like any other.
+    // A null value marks a free slot, because :: is a valid key.
     private final @Nullable Object[] values;
     private final int shift;
     private final int size;
 
     public Ipv6Map(Map<IpAddress, ? extends V> entries) {
         size = entries.size();
-        // 32 - log2(capacity), as the upper bits of the hash choose the slot; at least two slots, because a shift by 32
-        // is none.
+        // The upper bits of the hash select the slot, so the shift is 32 - log2(capacity). There are at least two
+        // slots, because a shift by 32 has no effect.
         shift = Integer.numberOfLeadingZeros(Math.max(1, size * 2 - 1));
         values = new Object[1 << (32 - shift)];
         keys = new long[2 * values.length];
@@ -69,7 +69,7 @@ public final class Ipv6Map<V> {
         return slot + 1 & values.length - 1;
     }
 
-    // Fibonacci hashing: neighbours in a pool, which differ in the lowest bits only, are spread over the whole table.
+    // Fibonacci hashing spreads adjacent IPs, which differ only in the lowest bits, over the whole table.
     private int slot(long high, long low) {
         long mixed = (high * 31 + low) * 0x9e37_79b9_7f4a_7c15L;
         return (int) (mixed >>> 32) >>> shift;

@@ -11,10 +11,10 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
     /** Length on the wire, in bytes. */
     public static final int LENGTH = 6;
 
-    /** {@code ff:ff:ff:ff:ff:ff}: every station of the segment. */
+    /** The broadcast address, {@code ff:ff:ff:ff:ff:ff}. */
     public static final MacAddress BROADCAST = new MacAddress(0xffff_ffff_ffffL);
 
-    /** {@code 00:00:00:00:00:00}: not known yet, as the target of an ARP request. */
+    /** {@code 00:00:00:00:00:00}, which stands for an unknown address, such as the target of an ARP request. */
     public static final MacAddress ZERO = new MacAddress(0);
 
     private static final long GROUP_BIT = 1L << 40;
@@ -32,7 +32,7 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
         return new MacAddress(NetworkOrder.readU48(bytes, offset));
     }
 
-    /** The address that six pairs of hexadecimal digits between colons denote, in either case; or empty. */
+    /** Parses six colon-separated pairs of hexadecimal digits, ignoring case. Returns empty for any other input. */
     public static Optional<MacAddress> tryParse(String text) {
         if (text.length() != TEXT_LENGTH) {
             return Optional.empty();
@@ -56,9 +56,10 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
     }
 
     /**
-     * The address that {@code text} denotes.
+     * Parses a MAC address.
      *
-     * @throws IllegalArgumentException if it is not six pairs of hexadecimal digits between colons; the message contains the text
+     * @throws IllegalArgumentException if the text is not six colon-separated pairs of hexadecimal digits; the message
+     *     contains the text
      */
     public static MacAddress parse(String text) {
         return tryParse(text)
@@ -70,7 +71,7 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
         return equals(BROADCAST);
     }
 
-    /** Whether it names a group of stations (IEEE 802: the lowest bit of the first byte), broadcast included. */
+    /** Returns whether this is a multicast or broadcast address (IEEE 802: the lowest bit of the first byte). */
     public boolean isGroup() {
         return (bits & GROUP_BIT) != 0;
     }
@@ -85,7 +86,7 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
         return Long.compare(bits, other.bits);
     }
 
-    /** Six pairs of lower case hexadecimal digits between colons. */
+    /** Returns six colon-separated pairs of lowercase hexadecimal digits. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(TEXT_LENGTH);

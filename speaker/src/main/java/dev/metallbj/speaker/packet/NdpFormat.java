@@ -1,31 +1,34 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * Whether a captured frame is a neighbour solicitation or advertisement that can be read, and if not, why (RFC 4861 sections 7.1.1 and 7.1.2,
- * behaviour 12).
+ * The result of validating a captured frame as a neighbor solicitation or advertisement (RFC 4861 sections 7.1.1 and
+ * 7.1.2, behaviour 12).
  */
 public enum NdpFormat {
     /** Every field of {@link NdpView} may be read. */
     VALID,
-    /** Ends, or says that it ends, before the last field; or was longer than what is captured of a frame. */
+    /** The frame or its payload length ends before the last field, or the frame exceeds the capture length. */
     TRUNCATED,
     /** Carries an IEEE 802.1Q or 802.1ad tag, so it belongs to another interface. */
     VLAN_TAGGED,
-    /** Another EtherType, another protocol over IPv6, or another ICMPv6 message; also one behind an extension header. */
+    /** Another EtherType, IPv6 protocol or ICMPv6 type, or a message behind an extension header. */
     NOT_NDP,
-    /** The hop limit is not 255: a router has passed it on, so it is from somewhere else. */
+    /** The hop limit is not 255, so a router has forwarded the packet from another link. */
     WRONG_HOP_LIMIT,
-    /** The ICMPv6 checksum does not fit. */
+    /** The ICMPv6 checksum is wrong. */
     WRONG_CHECKSUM,
     /** The ICMPv6 code is not 0. */
     WRONG_CODE,
     /** The target is a multicast address. */
     MULTICAST_TARGET,
-    /** An option of length 0, one that goes beyond the end, or a link-layer address that is not one of Ethernet. */
+    /** An option has length 0 or extends past the end, or a link-layer address is not an Ethernet address. */
     BROKEN_OPTION,
-    /** From ::, but not a solicitation to a solicited-node group without a source link-layer address; or from a group. */
+    /**
+     * The source is a multicast address. Or it is ::, which is valid only in a solicitation to a solicited-node group
+     * without a source link-layer address.
+     */
     WRONG_SOURCE,
-    /** An advertisement to a group that says that it answers a question. */
+    /** A multicast advertisement has the Solicited flag. */
     SOLICITED_BUT_MULTICAST;
 
     private static final int MULTICAST = 0xff;
@@ -36,10 +39,10 @@ public enum NdpFormat {
     private static final long SOLICITED_NODE_MASK = ~0xff_ffffL;
 
     /**
-     * Judges a frame; never throws and allocates nothing.
+     * Validates a frame. Never throws and does not allocate.
      *
      * @param frame starts with the Ethernet header
-     * @param length how many bytes of {@code frame} were captured; what the array does not hold is not counted
+     * @param length the number of captured bytes; limited to the array's length
      */
     public static NdpFormat of(byte[] frame, int length) {
         int present = Math.min(length, frame.length);

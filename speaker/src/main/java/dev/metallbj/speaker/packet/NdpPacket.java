@@ -4,17 +4,18 @@ import dev.metallbj.config.IpAddress;
 import java.util.Optional;
 
 /**
- * A neighbour solicitation or advertisement with the header of its frame, as a value (RFC 4861 sections 4.3 and 4.4). Other options than
- * the two link-layer addresses are not part of it.
+ * A neighbor solicitation or advertisement, with its Ethernet header (RFC 4861 sections 4.3 and 4.4). Options other
+ * than the two link-layer addresses are omitted.
  *
- * <p>For tests, logs and everything that is not on the path of each frame; that path uses {@link NdpView} and {@link NdpWriter}.
+ * <p>This record is for tests, logs and other code outside the per-frame path, which uses {@link NdpView} and
+ * {@link NdpWriter}.
  *
- * @param destination of the Ethernet frame
- * @param source of the Ethernet frame
- * @param ipSource of the IPv6 packet; :: in duplicate address detection
- * @param ipDestination of the IPv6 packet
- * @param message with its flags
- * @param target the address that it is about
+ * @param destination the Ethernet destination
+ * @param source the Ethernet source
+ * @param ipSource the IPv6 source; :: in duplicate address detection
+ * @param ipDestination the IPv6 destination
+ * @param message the message type and its flags
+ * @param target the target address
  * @param sourceLinkLayer the source link-layer address option
  * @param targetLinkLayer the target link-layer address option
  */
@@ -27,16 +28,16 @@ public record NdpPacket(
         IpAddress target,
         Optional<MacAddress> sourceLinkLayer,
         Optional<MacAddress> targetLinkLayer) {
-    /** Which of the two. */
+    /** The message type. */
     public sealed interface Message {
-        /** "Who has the target address?" */
+        /** Asks which host has the target address. */
         record Solicitation() implements Message {}
 
-        /** "I have the target address." */
+        /** States that the sender has the target address. */
         record Advertisement(boolean router, boolean solicited, boolean override) implements Message {}
     }
 
-    /** What came out of {@link NdpPacket#decode}. */
+    /** The result of {@link NdpPacket#decode}. */
     public sealed interface Decoded {
         /** The frame could be read. */
         record Valid(NdpPacket packet) implements Decoded {}
@@ -46,7 +47,7 @@ public record NdpPacket(
     }
 
     /**
-     * Reads a frame; never throws, whatever the bytes.
+     * Decodes a frame. Never throws, for any input.
      *
      * @param frame starts with the Ethernet header
      * @param length how many bytes of {@code frame} were captured
@@ -67,7 +68,7 @@ public record NdpPacket(
                 option(frame, NdpView.TARGET_LINK_LAYER)));
     }
 
-    /** A new frame; source link-layer address first where there are both. */
+    /** Returns a new frame. If there are both options, the source link-layer address comes first. */
     public byte[] encode() {
         int end = NdpView.OPTIONS + (sourceLinkLayer.isPresent() ? 8 : 0) + (targetLinkLayer.isPresent() ? 8 : 0);
         byte[] frame = new byte[end];

@@ -3,7 +3,10 @@ package dev.metallbj.speaker.packet;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.packet.AnnouncedAddresses.Presence;
 
-/** Answers neighbour solicitations, unicast ones and those of duplicate address detection included (RFC 4861 section 7.2.4; behaviour 6.1). */
+/**
+ * Replies to neighbor solicitations, including unicast ones and those for duplicate address detection (RFC 4861 section
+ * 7.2.4; behaviour 6.1).
+ */
 public final class NdpResponder implements Responder {
     private static final int IPV6_GROUP = 0x3333; // RFC 2464 section 7
 
@@ -13,9 +16,9 @@ public final class NdpResponder implements Responder {
     private final long sourceLow;
 
     /**
-     * @param interfaceName as advertisements name it
-     * @param mac the interface's own
-     * @param linkLocal the interface's own, from which answers come
+     * @param interfaceName the interface's name, as used in advertisements
+     * @param mac the interface's MAC address
+     * @param linkLocal the interface's link-local address, which is the source of replies
      */
     public NdpResponder(String interfaceName, MacAddress mac, IpAddress linkLocal) {
         this.interfaceName = interfaceName;
@@ -46,7 +49,7 @@ public final class NdpResponder implements Responder {
 
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
-        // What another station says in the name of this one is a claim.
+        // A frame that another host sends on behalf of this interface is a claim too.
         if (NdpFormat.of(frame, length) != NdpFormat.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
@@ -78,13 +81,13 @@ public final class NdpResponder implements Responder {
         };
     }
 
-    // Kernels ask again by unicast before an entry of their cache expires.
+    // Kernels send a unicast solicitation before a cache entry expires.
     private boolean isForUs(byte[] frame) {
         long destination = EthernetFrame.destination(frame);
         return destination == mac || destination >>> 32 == IPV6_GROUP;
     }
 
-    /** Whom to answer: as he says himself; to a question by unicast, which may leave it out, the station that sent it. */
+    /** Returns the source link-layer address, or the Ethernet source if a unicast solicitation omits that option. */
     private long asker(byte[] frame) {
         long said = NdpView.linkLayerAddress(frame);
         boolean mayLeaveItOut = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;

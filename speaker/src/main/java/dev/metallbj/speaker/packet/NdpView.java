@@ -1,20 +1,20 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * The fields of a neighbour solicitation or advertisement (RFC 4861 sections 4.3 and 4.4), read where they stand in a captured frame. An IPv6
- * address is two longs, its upper and its lower 64 bits.
+ * Reads the fields of a neighbor solicitation or advertisement (RFC 4861 sections 4.3 and 4.4) in place from a captured
+ * frame. An IPv6 address is two longs: its upper and lower 64 bits.
  *
- * <p>Only for frames that {@link NdpFormat#of} calls {@link NdpFormat#VALID}; others give numbers without meaning or an
- * {@link ArrayIndexOutOfBoundsException}. Nothing here allocates: this is the path of every captured frame.
+ * <p>The frame must be {@link NdpFormat#VALID} according to {@link NdpFormat#of}. Any other frame gives meaningless
+ * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
  */
 public final class NdpView {
-    /** ICMPv6 type of a question, "who has the target address?". */
+    /** The ICMPv6 type of a neighbor solicitation. */
     public static final int SOLICITATION = 135;
 
-    /** ICMPv6 type of an answer, or of a statement that nobody asked for. */
+    /** The ICMPv6 type of a neighbor advertisement. */
     public static final int ADVERTISEMENT = 136;
 
-    /** {@link #linkLayerAddress} when there is no such option. */
+    /** Returned by {@link #linkLayerAddress} if the option is missing. */
     public static final long NONE = -1;
 
     static final int SOURCE_LINK_LAYER = 1;
@@ -72,17 +72,17 @@ public final class NdpView {
         return NetworkOrder.readU64(frame, TARGET + 8);
     }
 
-    /** Whether an advertisement answers a question. */
+    /** Returns whether an advertisement has the Solicited flag. */
     public static boolean isSolicited(byte[] frame) {
         return (flags(frame) & SOLICITED) != 0;
     }
 
-    /** Whether the sender has no address yet: duplicate address detection (RFC 4862 section 5.4.2). */
+    /** Returns whether the source is ::, as in duplicate address detection (RFC 4862 section 5.4.2). */
     public static boolean isFromNobody(byte[] frame) {
         return (sourceHigh(frame) | sourceLow(frame)) == 0;
     }
 
-    /** Who asks or claims, as he says himself: the option of that message type (RFC 4861 section 4.6.1), or {@link #NONE}. */
+    /** Returns the link-layer address option for the message type (RFC 4861 section 4.6.1), or {@link #NONE}. */
     public static long linkLayerAddress(byte[] frame) {
         return option(frame, type(frame) == SOLICITATION ? SOURCE_LINK_LAYER : TARGET_LINK_LAYER);
     }
@@ -108,7 +108,9 @@ public final class NdpView {
         return NONE;
     }
 
-    /** The sum of RFC 4443 section 2.3 over pseudo-header and message, folded to 16 bits; 0xffff where the checksum field is right. */
+    /**
+     * Returns the 16-bit sum of the pseudo-header and message (RFC 4443 section 2.3); 0xffff if the checksum is valid.
+     */
     static int sum(byte[] frame) {
         int length = payloadLength(frame);
         int sum = length + NEXT_HEADER_ICMPV6;

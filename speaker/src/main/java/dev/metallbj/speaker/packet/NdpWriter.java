@@ -1,11 +1,12 @@
 package dev.metallbj.speaker.packet;
 
 /**
- * Writes the neighbour solicitations and advertisements that we send into a buffer of the caller, so that answering and bursts of many addresses
- * allocate nothing.
+ * Writes neighbor solicitations and advertisements into the caller's buffer, so that replies and bursts of claims do
+ * not allocate.
  *
- * <p>Every method overwrites the first bytes of the buffer, {@link #LENGTH} or {@link #SHORT_LENGTH} as it says, and throws
- * {@link ArrayIndexOutOfBoundsException} if it is shorter. MAC addresses are {@link MacAddress#bits}, IPv6 addresses two longs, the upper half first.
+ * <p>Every method overwrites the first {@link #LENGTH} or {@link #SHORT_LENGTH} bytes of the buffer, as documented, and
+ * throws {@link ArrayIndexOutOfBoundsException} if it is shorter. MAC addresses are {@link MacAddress#bits}, and IPv6
+ * addresses are two longs, the upper half first.
  */
 public final class NdpWriter {
     /** Length of a frame with one link-layer address option, in bytes. */
@@ -29,16 +30,16 @@ public final class NdpWriter {
     private NdpWriter() {}
 
     /**
-     * The answer to a solicitation (RFC 4861 section 7.2.4): to whoever asked; or, when it comes from nobody's address, to all nodes. {@link #LENGTH}
-     * bytes.
+     * Writes the reply to a solicitation (RFC 4861 section 7.2.4), in {@link #LENGTH} bytes. It goes to the sender, or
+     * to all nodes if the source is the unspecified address.
      *
-     * <p>Override is not set in what goes to one asker, as MetalLB has it: he has no entry yet, or asks whether the one he has still holds. Duplicate
-     * address detection is told with Override: all others should have us too.
+     * <p>As in MetalLB, a unicast reply has no Override flag: the sender either has no cache entry or is confirming
+     * one. A reply to duplicate address detection has the flag, because all hosts should use this node.
      *
-     * @param solicitation a {@link NdpFormat#VALID} one, not the same array as {@code out}
-     * @param asker MAC of who asks; without meaning for one from nobody's address
-     * @param sourceHigh of the interface's link-local address, from which the answer comes
-     * @param mac of the interface
+     * @param solicitation a {@link NdpFormat#VALID} solicitation, in another array than {@code out}
+     * @param asker the sender's MAC address; ignored if the source is the unspecified address
+     * @param sourceHigh the upper half of the interface's link-local address, which is the reply's source
+     * @param mac the interface's MAC address
      */
     public static void answer(byte[] out, byte[] solicitation, long asker, long sourceHigh, long sourceLow, long mac) {
         long targetHigh = NdpView.targetHigh(solicitation);
@@ -53,7 +54,10 @@ public final class NdpWriter {
         finish(out, NdpView.TARGET_LINK_LAYER, mac);
     }
 
-    /** "I have this IP", to all nodes, in place of what they have (RFC 4861 section 7.2.6). {@link #LENGTH} bytes. */
+    /**
+     * Writes an advertisement to all nodes that overrides their caches (RFC 4861 section 7.2.6), in {@link #LENGTH}
+     * bytes.
+     */
     public static void unsolicitedAdvertisement(
             byte[] out, long mac, long sourceHigh, long sourceLow, long targetHigh, long targetLow) {
         addresses(out, ALL_NODES_MAC, mac, sourceHigh, sourceLow);
@@ -63,10 +67,10 @@ public final class NdpWriter {
     }
 
     /**
-     * "Do you have this IP?", to one station's MAC and to the address itself, as kernels ask before an entry expires (RFC 4861 section 7.3.3).
-     * {@link #LENGTH} bytes.
+     * Writes a solicitation to one MAC address and the target IP itself, as kernels do before a cache entry expires
+     * (RFC 4861 section 7.3.3), in {@link #LENGTH} bytes.
      *
-     * @param asked MAC of the station
+     * @param asked the destination MAC address
      */
     public static void unicastSolicitation(
             byte[] out, long asked, long mac, long sourceHigh, long sourceLow, long targetHigh, long targetLow) {
@@ -76,7 +80,10 @@ public final class NdpWriter {
         finish(out, NdpView.SOURCE_LINK_LAYER, mac);
     }
 
-    /** "Has anybody this IP?" from nobody's address, so that it changes no cache (RFC 4862 section 5.4.2). {@link #SHORT_LENGTH} bytes. */
+    /**
+     * Writes a solicitation from the unspecified address, which changes no cache (RFC 4862 section 5.4.2), in
+     * {@link #SHORT_LENGTH} bytes.
+     */
     public static void duplicateAddressDetection(byte[] out, long mac, long targetHigh, long targetLow) {
         addresses(out, SOLICITED_NODE_MAC | targetLow & LAST_24_BITS, mac, 0, 0);
         destination(out, ALL_NODES_HIGH, SOLICITED_NODE_LOW | targetLow & LAST_24_BITS);
@@ -118,7 +125,7 @@ public final class NdpWriter {
         NetworkOrder.writeU48(out, at + 2, mac);
     }
 
-    /** The IPv6 header and the checksum, when everything else up to {@code end} is written. */
+    /** Writes the IPv6 header and the checksum. Everything else up to {@code end} must already be written. */
     static void seal(byte[] out, int end) {
         NetworkOrder.writeU32(out, NdpView.IP, VERSION_6);
         NetworkOrder.writeU16(out, NdpView.PAYLOAD_LENGTH, end - NdpView.ICMP);

@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.packet;
 
-/** Unsigned numbers in network order (most significant byte first) inside a byte array. Bounds are the caller's duty. */
+/** Reads and writes unsigned big-endian numbers in a byte array. The caller must check the bounds. */
 final class NetworkOrder {
     private NetworkOrder() {}
 

@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.packet;
 
-/** What {@link Responder} made of a frame: the answer, or the reason for silence. Each is worth a counter of its own. */
+/** The outcome of {@link Responder#respond}: a reply, or the reason for not replying. Each has its own counter. */
 public enum Verdict {
-    /** A question for us; the reply is in the buffer. */
+    /** A request for an announced IP. The reply is in the buffer. */
     ANSWER,
     /** {@link ArpFormat#TRUNCATED}. */
     TRUNCATED,
@@ -32,22 +32,24 @@ public enum Verdict {
     WRONG_SOURCE,
     /** {@link NdpFormat#SOLICITED_BUT_MULTICAST}. */
     SOLICITED_BUT_MULTICAST,
-    /** Sent by this interface itself and brought back by a loop in the network. */
+    /** Sent by this interface and returned by a network loop. */
     OWN_FRAME,
-    /** An answer: an ARP reply or a neighbour advertisement; or an ARP operation that is neither request nor reply. */
+    /** An ARP reply, a neighbor advertisement, or an unknown ARP operation. */
     NOT_A_REQUEST,
-    /** To another station, or to a group that is not of this protocol. */
+    /** Addressed to another host, or to a multicast group that the protocol does not use. */
     OTHER_DESTINATION,
-    /** A gratuitous request of another host: it says "I have this IP" and asks nothing (behaviour 7 and 12). */
+    /** Another host's gratuitous request, which is a claim and needs no reply (behaviour 7 and 12). */
     GRATUITOUS,
-    /** A solicitation to a group without the source link-layer address, which RFC 4861 section 4.3 asks for: nobody to answer to. */
+    /**
+     * A multicast solicitation without the source link-layer address (RFC 4861 section 4.3), so no reply is possible.
+     */
     NO_LINK_LAYER_ADDRESS,
     /** For an address that this speaker does not announce. */
     NOT_ANNOUNCED,
     /** For an address that this speaker announces on other interfaces only. */
     OTHER_INTERFACE;
 
-    /** Whether the frame was garbage; what a healthy network sends is not. */
+    /** Returns whether the frame is malformed, which does not happen on a healthy network. */
     public boolean isMalformed() {
         return switch (this) {
             case TRUNCATED,

@@ -1,26 +1,26 @@
 package dev.metallbj.speaker.standin;
 
 /**
- * What is worth telling of a node without a speaker.
+ * The start or end of a stand-in, to be reported.
  *
- * @param node whose name it is about
+ * @param node the node whose speaker is down
  */
 public record News(String node, Kind kind) {
-    /** What has happened. */
+    /** What happened. */
     public enum Kind {
-        /** This node answers in its name from now on. */
+        /** This node has started to reply on behalf of the node. */
         BEGUN("standIn"),
-        /** Its speaker is back. */
+        /** Its speaker has returned. */
         RETURNED("speakerReturned"),
         /** Kubernetes reports its Node as NotReady. */
         NOT_READY("nodeNotReady"),
         /** Its IPs have moved for another reason, such as a cordon. */
         MOVED("ipsMoved"),
-        /** Its kernel does not answer any more. */
+        /** Its kernel no longer replies. */
         SILENT("nodeSilent"),
-        /** Its speaker has been away for too long, or has died too often. */
+        /** Its speaker has been down for too long, or has crashed too often. */
         TOO_LONG("limitReached"),
-        /** The segment does not let frames in its name pass. */
+        /** The segment drops frames that are sent on its behalf. */
         BLOCKED("framesBlocked");
 
         private final String text;
@@ -29,7 +29,7 @@ public record News(String node, Kind kind) {
             this.text = text;
         }
 
-        /** The word for logs. */
+        /** Returns the value used in logs. */
         @Override
         public String toString() {
             return text;

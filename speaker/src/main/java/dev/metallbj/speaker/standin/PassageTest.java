@@ -4,11 +4,11 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.packet.MacAddress;
 
 /**
- * A frame that says what is true, in the name of the node that it is true of, to one speaker that says whether it has come.
+ * An anti-spoofing check: a correct claim on behalf of an IP's owner, sent to one speaker that acknowledges it.
  *
- * @param ip an address of a Service
- * @param mac hardware address of the node that has it
- * @param interfaceName that sends it
- * @param witness the station that gets it
+ * @param ip a Service IP
+ * @param mac the MAC address of the node that owns the IP
+ * @param interfaceName the sending interface
+ * @param witness the MAC address of the receiving speaker
  */
 public record PassageTest(IpAddress ip, MacAddress mac, String interfaceName, MacAddress witness) {}

@@ -15,31 +15,33 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether frames in another node's name pass the switches of a segment: port security, ARP inspection and filters against spoofing drop them. Known only by another speaker's
- * word, which is asked for before it matters, every ten minutes, and each time that this node stands in. What is closed is tried once a minute.
+ * Runs the anti-spoofing check, which shows whether a segment's switches forward frames sent on behalf of another node.
+ * Port security, ARP inspection and anti-spoofing filters drop them. The only evidence is another speaker's
+ * acknowledgement. The check runs in advance, every ten minutes, and at the start of each stand-in. A blocked interface
+ * is checked again once a minute.
  */
 final class Passages {
-    /** Without a word for so long the frames do not pass, when clients wait and nothing is known. */
+    /** The timeout when clients are waiting and there is no earlier result. */
     static final long LIMIT = Duration.ofMillis(300).toNanos();
 
-    /** When it was open before: a speaker on a tenth of a core may be late with its word. */
+    /** The timeout if the interface has passed before. A speaker with a 100m CPU limit may acknowledge late. */
     static final long LIMIT_IF_OPEN = Duration.ofMillis(600).toNanos();
 
-    /** When nobody waits. */
+    /** The timeout of a periodic check, for which no client waits. */
     static final long PATIENT_LIMIT = Duration.ofSeconds(3).toNanos();
 
     private static final long PAUSE = Duration.ofMillis(100).toNanos();
     private static final long AGAIN = Duration.ofMinutes(10).toNanos();
     private static final long AGAIN_IF_CLOSED = Duration.ofMinutes(1).toNanos();
 
-    /** A speaker that has just started has nobody to try it with for a moment, and may have to stand in soon. */
+    /** The first retry is quick: a new speaker briefly has no witness, and may have to stand in soon. */
     private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
 
     private static final long LONGEST_WAIT = Duration.ofSeconds(30).toNanos();
 
-    /** What is known of an interface. */
+    /** The result for an interface. */
     enum Passage {
-        /** Not tested, or nobody could have said. */
+        /** Not checked yet, or no speaker could have acknowledged the check. */
         UNKNOWN,
         OPEN,
         CLOSED
@@ -55,7 +57,7 @@ final class Passages {
         long againAt = Long.MIN_VALUE;
         long wait = FIRST_WAIT;
 
-        /** Whether clients wait for the test that is under way: then it ends too soon to be sure. */
+        /** Whether clients wait for the running check. Its timeout is then too short to be conclusive. */
         boolean isUrgent;
 
         boolean isToldClosed;
@@ -71,9 +73,9 @@ final class Passages {
     private boolean changed;
 
     /**
-     * These interfaces are open. One that was not may be plugged in elsewhere, so nothing is known of it.
+     * Applies the open interfaces. A reopened interface may be on another switch port, so its result is discarded.
      *
-     * @param speakers hardware addresses of those that are live: nothing follows from the silence of others
+     * @param speakers the MAC addresses of the live speakers; silence from any other proves nothing
      */
     void follow(Collection<Link> open, Set<MacAddress> speakers) {
         Set<String> names = new HashSet<>();
@@ -104,7 +106,7 @@ final class Passages {
         }
     }
 
-    /** The interfaces behind which it is certain since the last call that such frames pass, or do not. */
+    /** Returns the interfaces that have got a conclusive result since the last call, with that result. */
     Map<String, Boolean> takeNews() {
         if (news.isEmpty()) {
             return Map.of();
@@ -119,13 +121,13 @@ final class Passages {
         return segment == null ? Passage.UNKNOWN : segment.passage;
     }
 
-    /** Whether a test is under way. */
+    /** Returns whether a check is running on the interface. */
     boolean isTested(String interfaceName) {
         Segment segment = segments.get(interfaceName);
         return segment != null && !segment.tests.isEmpty();
     }
 
-    /** The interfaces that should be tested although nothing depends on it yet. */
+    /** Returns the interfaces that are due for a periodic check. */
     List<String> due(long now) {
         List<String> due = List.of();
         for (Map.Entry<String, Segment> one : segments.entrySet()) {
@@ -139,11 +141,12 @@ final class Passages {
     }
 
     /**
-     * Begins a test, unless one is under way that is as urgent: the only witness of a routine test may be the speaker that leaves.
+     * Starts a check, unless one that is at least as urgent is running. An urgent check replaces a periodic one, whose
+     * only witness may be the speaker that is leaving.
      *
-     * @param mac of the node that has the address
-     * @param witnesses speakers in the same segment; none = nothing happens
-     * @param isUrgent whether clients wait for the outcome
+     * @param mac the MAC address of the node that owns the IP
+     * @param witnesses the speakers on the same segment; nothing happens if there are none
+     * @param isUrgent whether clients are waiting for the result
      */
     void test(
             String interfaceName,
@@ -168,7 +171,7 @@ final class Passages {
         segment.againAt = now + AGAIN;
     }
 
-    /** There was nobody to test it with; it is looked at again later. */
+    /** Postpones a check for which there is no witness. */
     void postpone(String interfaceName, long now) {
         Segment segment = segments.get(interfaceName);
         if (segment != null) {
@@ -177,7 +180,7 @@ final class Passages {
         }
     }
 
-    /** A frame of the interface with this address has come to another speaker. */
+    /** Records that another speaker has received a check from the interface with this MAC address. */
     void testified(MacAddress station) {
         for (Segment segment : segments.values()) {
             if (segment.own.equals(station)) {
@@ -186,7 +189,7 @@ final class Passages {
         }
     }
 
-    /** Ends the tests that nobody has answered. */
+    /** Ends the checks that have timed out. */
     void conclude(long now) {
         for (Segment segment : segments.values()) {
             if (!segment.tests.isEmpty() && now - segment.endsAt >= 0) {
@@ -207,14 +210,14 @@ final class Passages {
         }
     }
 
-    /** Whether something became open or closed since the last call. */
+    /** Returns whether any interface's result has changed since the last call. */
     boolean takeChanged() {
         boolean taken = changed;
         changed = false;
         return taken;
     }
 
-    /** The frames that go out now. */
+    /** Returns the frames to send now. */
     List<PassageTest> collect(long now) {
         List<PassageTest> frames = List.of();
         for (Segment segment : segments.values()) {
@@ -227,7 +230,7 @@ final class Passages {
         return frames;
     }
 
-    /** When there is something to do next. */
+    /** Returns when this class has work next. */
     long nextDue() {
         long next = Long.MAX_VALUE;
         for (Segment segment : segments.values()) {

@@ -4,10 +4,10 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Map;
 
 /**
- * In whose name an address is answered. Immutable.
+ * The node on whose behalf this speaker replies for an IP. Immutable.
  *
- * @param node that has the address and no speaker now
- * @param macs its hardware addresses, by the interface of this node that is in the same segment
+ * @param node the node that owns the IP and whose speaker is down
+ * @param macs its MAC addresses, by the interface of this node that is on the same segment
  */
 public record StandIn(String node, Map<String, MacAddress> macs) {
     public StandIn {
@@ -15,9 +15,10 @@ public record StandIn(String node, Map<String, MacAddress> macs) {
     }
 
     /**
-     * What is answered on an interface, as in {@link MacAddress#bits}. Allocates nothing.
+     * Returns the MAC address to reply with on an interface, as in {@link MacAddress#bits}. Does not allocate.
      *
-     * @param own of the interface: where the node cannot be reached, it is this node that takes the traffic
+     * @param own the interface's own address. It is used where the other node is unreachable, so that this node takes
+     *     the traffic
      */
     public long mac(String interfaceName, long own) {
         MacAddress mac = macs.get(interfaceName);

@@ -1,9 +1,10 @@
 /**
- * Nodes that live while their speakers do not: who they are, until when another speaker stands in for them, and whether the segment lets it.
+ * Decides whether, and for how long, this speaker stands in for a node that is up while its speaker is down.
  *
- * <p>Owns: what is known of each absent speaker's node, the questions to its kernel, and the tests whether frames in another node's name pass. Pure: time, gossip's word
- * and answers come in; questions, tests and verdicts go out. Owned by the announcer's loop thread. Must not know: elections, Services beyond their names, frames. Source:
- * behaviour 6.9.
+ * <p>It tracks the absent speakers, probes their nodes' kernels and runs the anti-spoofing checks. The package is pure:
+ * it takes the time, the gossip membership and replies, and returns probes, checks and verdicts. It is owned by the
+ * announcer's loop thread. It must not depend on elections or frames, and knows Services only by name. See behaviour
+ * 6.9.
  */
 @NullMarked
 package dev.metallbj.speaker.standin;

@@ -12,17 +12,18 @@ import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
- * What one of our speakers says about itself. An original speaker says nothing, which is how it is recognised.
+ * The metadata that a speaker gossips about itself. A MetalLB speaker is recognized by having none.
  *
- * @param newestRules number of the newest rule set it knows, 1 to 255
- * @param rulesInUse number of the rule set it uses, 0 (classic) to {@code newestRules}
- * @param announcedAlone whether it began to announce without having met anybody, so that clients may hold its MAC for the addresses of others
- * @param interfaces those it can announce on, as many as fit
- * @param truncated whether there are more: then nothing follows from an interface that is not listed
- * @param starting whether its Node has not been Ready yet since it started
- * @param servicesFirst addresses of Nodes that Services had before; each as the digest of {@link NetworkDigest#of}
- * @param homes what it knows of the homes of addresses, and whether it counts as one
- * @param absence whether it is about to be absent, and for whom it stands in
+ * @param newestRules the highest rule set that it supports, 1 to 255
+ * @param rulesInUse the rule set that it uses, from 0 (classic) to {@code newestRules}
+ * @param announcedAlone whether it started to announce without contact with any peer, so that clients may cache its MAC
+ *     address for other nodes' IPs
+ * @param interfaces the interfaces on which it can announce, as many as fit
+ * @param truncated whether interfaces were omitted, in which case a missing interface means nothing
+ * @param starting whether its Node has not been Ready since it started
+ * @param servicesFirst the Node addresses that a Service had first, as digests from {@link NetworkDigest#of}
+ * @param homes what it knows about home nodes
+ * @param absence whether it is being replaced, and the nodes for which it stands in
  * @param takeovers what it reports about the IPs that it has taken over
  */
 public record MemberMeta(
@@ -55,31 +56,34 @@ public record MemberMeta(
      * @param seen the newest home decision that it has read; 0 if there is none
      */
     public record Homes(long since, boolean isOpen, long seen) {
-        /** In {@link #since}: it has just started, and nobody has told it how it was missed. */
+        /**
+         * The value of {@link #since} for a speaker that has just started and does not know yet how long it was missed.
+         */
         public static final long UNDECIDED = -1;
 
-        /** It has always been there, and has seen none. */
+        /** The value for a speaker that has always been a member and has read no home decision. */
         public static final Homes NOTHING = new Homes(0, false, 0);
     }
 
     /**
-     * About speakers that are gone while their nodes live (behaviour 6.9).
+     * The stand-in state of a speaker (behaviour 6.9).
      *
-     * @param isReplaced whether this speaker ends now and another one follows it on the same node
-     * @param standsInFor the nodes for which this one answers, by {@link #digest}, with the seconds since their speakers went; at most {@link #MOST}
+     * @param isReplaced whether it is exiting and another speaker will follow on its node
+     * @param standsInFor the nodes for which it replies, by {@link #digest}, with the seconds since their speakers went
+     *     down; at most {@link #MOST}
      */
     public record Absence(boolean isReplaced, Map<Integer, Integer> standsInFor) {
-        /** It stays, and stands in for nobody. */
+        /** The speaker is not being replaced, and stands in for no node. */
         public static final Absence NOTHING = new Absence(false, Map.of());
 
-        /** So many nodes can be named. */
+        /** The maximum number of nodes in {@link #standsInFor}. */
         public static final int MOST = 8;
 
         public Absence {
             standsInFor = Map.copyOf(standsInFor);
         }
 
-        /** How a node is named here: the CRC-32 of its name. */
+        /** Returns a node's identifier in the metadata: the CRC-32 of its name. */
         public static int digest(String node) {
             CRC32 sum = new CRC32();
             sum.update(node.getBytes(StandardCharsets.UTF_8));
@@ -90,8 +94,8 @@ public record MemberMeta(
     /**
      * One interface.
      *
-     * @param name at most 15 bytes of UTF-8, as Linux allows
-     * @param reach what can be announced there; empty if it is not said
+     * @param name at most 15 bytes of UTF-8, as in Linux
+     * @param reach which IPs it can announce; empty if that is not reported
      * @param address one of its own addresses, which a stand-in probes; empty if it is not reported
      */
     public record Interface(String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address) {
@@ -100,20 +104,20 @@ public record MemberMeta(
             this(name, mac, reach, Optional.empty());
         }
 
-        /** As a speaker says it that knows rule set 1 only. */
+        /** Creates one as a speaker of rule set 1 reports it. */
         public Interface(String name, MacAddress mac) {
             this(name, mac, Optional.empty());
         }
     }
 
     /**
-     * For which addresses an interface can be used.
+     * The IPs that an interface can announce.
      *
-     * @param families in which it answers
-     * @param networks that it is in by its own addresses
+     * @param families the IP families for which it replies
+     * @param networks the subnets of its own addresses
      */
     public record Reach(Set<IpFamily> families, List<NetworkDigest> networks) {
-        /** @throws IllegalArgumentException if one of the networks is a single IPv6 address, which is none and cannot be written */
+        /** @throws IllegalArgumentException if a network is a single IPv6 address, which cannot be encoded */
         public Reach {
             for (NetworkDigest network : networks) {
                 if (network.prefixLength() == 128) {
@@ -126,7 +130,9 @@ public record MemberMeta(
         }
     }
 
-    /** @throws IllegalArgumentException if a rule number is out of range: it would mean something else to the others */
+    /**
+     * @throws IllegalArgumentException if a rule set number is out of range, because other speakers would misread it
+     */
     public MemberMeta {
         if (newestRules < 1 || newestRules > 255 || rulesInUse < 0 || rulesInUse > newestRules) {
             throw new IllegalArgumentException("rule sets " + rulesInUse + " in use and " + newestRules
@@ -136,7 +142,7 @@ public record MemberMeta(
         servicesFirst = Set.copyOf(servicesFirst);
     }
 
-    /** As a speaker says it that knows no rule set above 2. */
+    /** Creates the metadata of a speaker of rule set 2. */
     public MemberMeta(
             int newestRules,
             int rulesInUse,
@@ -158,7 +164,7 @@ public record MemberMeta(
                 Takeovers.NONE);
     }
 
-    /** As a speaker says it that knows rule set 1 only. */
+    /** Creates the metadata of a speaker of rule set 1. */
     public MemberMeta(
             int newestRules, int rulesInUse, boolean announcedAlone, List<Interface> interfaces, boolean truncated) {
         this(newestRules, rulesInUse, announcedAlone, interfaces, truncated, false, Set.of());

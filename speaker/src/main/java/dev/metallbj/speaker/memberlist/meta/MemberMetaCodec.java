@@ -23,15 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * {@link MemberMeta} as bytes: a fixed head, then fields of {@code tag, length, value}. docs/development/gossip.md, "Member metadata", has the table.
+ * Encodes {@link MemberMeta} as a fixed header followed by {@code tag, length, value} fields. The table is in
+ * docs/development/gossip.md, "Member metadata".
  *
- * <p>The head is the same in every format to come, so two versions always understand each other's rule numbers.
+ * <p>The header never changes, so any two versions can read each other's rule set numbers.
  */
 public final class MemberMetaCodec {
-    /** What memberlist lets a member say about itself, in bytes. */
+    /** The memberlist limit for a member's metadata, in bytes. */
     public static final int MAX_LENGTH = 512;
 
-    /** The format written here; of a newer one the known fields are read. */
+    /** The format version that is written. In a newer format, the known fields are still read. */
     static final int FORMAT = 1;
 
     private static final byte[] MAGIC = {'m', 'l', 'j'};
@@ -76,8 +77,9 @@ public final class MemberMetaCodec {
     private MemberMetaCodec() {}
 
     /**
-     * At most {@link #MAX_LENGTH} bytes. Interfaces that do not fit, or whose name is empty or longer than 15 bytes, are left out, and
-     * {@code truncated} says so. Their reach comes after all interfaces, as far as there is room.
+     * Encodes the metadata in at most {@link #MAX_LENGTH} bytes. Interfaces that do not fit, or whose name is empty or
+     * longer than 15 bytes, are omitted, which sets {@code truncated}. Their reach follows all interfaces, as space
+     * permits.
      */
     public static Bytes encode(MemberMeta meta) {
         byte[] buffer = new byte[MAX_LENGTH];
@@ -85,7 +87,7 @@ public final class MemberMetaCodec {
         buffer[FORMAT_AT] = FORMAT;
         buffer[NEWEST_AT] = (byte) meta.newestRules();
         buffer[IN_USE_AT] = (byte) meta.rulesInUse();
-        // What is left out is known at the end only, and stands in front, where a cut would not reach it.
+        // The flags are known only at the end, but are placed first, where truncation cannot remove them.
         int end = writeHomes(buffer, HEAD + FLAGS_FIELD, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
         end = writeContestRevision(buffer, end, meta.takeovers().contestRevision());
@@ -115,14 +117,14 @@ public final class MemberMetaCodec {
     }
 
     /**
-     * What one of ours says, or empty for everything else: no Meta at all, somebody else's, or too short to say which rules. Whatever the
-     * bytes are, this does not throw. A field that cannot be read counts as left out, which sets {@code truncated}.
+     * Decodes the metadata. Returns empty if it is missing, in a foreign format or too short to hold the rule sets.
+     * Never throws, for any input. An unreadable field counts as omitted, which sets {@code truncated}.
      */
     public static Optional<MemberMeta> decode(Bytes bytes) {
         return isOurs(bytes) ? Optional.of(new Reading(bytes.toArray()).meta()) : Optional.empty();
     }
 
-    /** Whether {@link #decode} finds something; looks at six bytes and allocates nothing. */
+    /** Returns whether {@link #decode} would succeed. Reads six bytes and does not allocate. */
     public static boolean isOurs(Bytes bytes) {
         return bytes.length() >= HEAD
                 && bytes.at(0) == MAGIC[0]
@@ -196,7 +198,7 @@ public final class MemberMetaCodec {
         return value.position();
     }
 
-    // Lowest first, so that all speakers leave out the same ones.
+    // Writes the lowest digests first, so that all speakers omit the same ones.
     private static int writeServicesFirst(byte[] target, int at, Set<Integer> digests) {
         int most = Math.min(MAX_FIELD, MAX_LENGTH - at - FIELD_HEAD) / DIGEST;
         if (digests.isEmpty() || most <= 0) {
@@ -209,8 +211,7 @@ public final class MemberMetaCodec {
         return value.position();
     }
 
-    // The n-th of these fields is about the n-th interface, so there is one of length 0 for an interface of which
-    // nothing is said.
+    // The n-th field describes the n-th interface, so an interface without data gets a field of length 0.
     private static int writeReach(byte[] target, int from, List<Interface> interfaces) {
         int at = from;
         int end = from;
@@ -307,7 +308,7 @@ public final class MemberMetaCodec {
             return Byte.toUnsignedInt(bytes[at + 1]);
         }
 
-        /** Tags that are not known belong to a newer format. */
+        /** Unknown tags belong to a newer format and are ignored. */
         private void field(byte tag, int at, int length) {
             if (tag == FLAGS && length > 0) {
                 announcedAlone |= (bytes[at] & ANNOUNCED_ALONE) != 0;
@@ -374,7 +375,7 @@ public final class MemberMetaCodec {
             int end = at + length;
             byte[] name = Arrays.copyOfRange(bytes, Math.min(at + MacAddress.LENGTH, end), end);
             String text = new String(name, UTF_8);
-            // Java replaces what is no UTF-8, so only good text comes back as the same bytes.
+            // Java replaces invalid UTF-8, so only a valid name encodes back to the same bytes.
             return isLegal(name) && Arrays.equals(name, text.getBytes(UTF_8))
                     ? Optional.of(new Interface(text, MacAddress.ofBytes(bytes, at)))
                     : Optional.empty();

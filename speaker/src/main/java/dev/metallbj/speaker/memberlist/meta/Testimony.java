@@ -5,15 +5,15 @@ import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Optional;
 
 /**
- * One speaker tells another that a frame which that one sent in the name of a node has arrived (behaviour 6.9). In a message of gossip: {@code 6d 6c 6a 01}, then the
- * six bytes of the MAC.
+ * Acknowledges another speaker's anti-spoofing check (behaviour 6.9). The gossip message is {@code 6d 6c 6a 01},
+ * followed by the six bytes of the MAC address.
  *
- * @param station the interface that sent the frame
+ * @param station the MAC address of the interface that sent the check
  */
 public record Testimony(MacAddress station) {
     private static final byte[] HEAD = {'m', 'l', 'j', 1};
 
-    /** The message. */
+    /** Returns the gossip message. */
     public Bytes encode() {
         byte[] bytes = new byte[HEAD.length + MacAddress.LENGTH];
         System.arraycopy(HEAD, 0, bytes, 0, HEAD.length);
@@ -21,7 +21,7 @@ public record Testimony(MacAddress station) {
         return Bytes.of(bytes, 0, bytes.length);
     }
 
-    /** What the message says; empty when it is no testimony. More bytes than known ones are a later version's. */
+    /** Decodes a message; empty if it is of another type. Extra bytes belong to a later version and are ignored. */
     public static Optional<Testimony> decode(Bytes message) {
         if (message.length() < HEAD.length + MacAddress.LENGTH) {
             return Optional.empty();

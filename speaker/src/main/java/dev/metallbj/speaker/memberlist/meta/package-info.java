@@ -1,8 +1,9 @@
 /**
- * What our own speakers say about themselves in memberlist's {@code Meta}, and its bytes.
+ * The metadata that speakers gossip in memberlist's {@code Meta} field, and its encoding.
  *
- * <p>Owns: the record and its encoding, of which a reader takes what it knows. Pure: no I/O, no clock. Immutable values, any thread. Must not
- * know: how Meta travels, what the election makes of it. Source: docs/development/gossip.md, "Member metadata".
+ * <p>A reader ignores fields that it does not know. The package is pure, and its values are immutable. It must not
+ * depend on how the metadata is transported or how the election uses it. See docs/development/gossip.md, "Member
+ * metadata".
  */
 @NullMarked
 package dev.metallbj.speaker.memberlist.meta;
