@@ -7,14 +7,14 @@ import java.net.InetAddress;
 import java.time.Duration;
 
 /**
- * What an agent is told at its start.
+ * The settings of an agent.
  *
- * @param node name of this member; unique in the group
- * @param bindAddress where it listens, and what it tells others; no wildcard
- * @param port for UDP and TCP, 1 to 65535
- * @param enableCompression whether packets are compressed where that makes them smaller
- * @param handoffQueueDepth how many packets are read, and how much news may wait, before timers are looked at; at least 1
- * @param queueCheckInterval how often the length of the broadcast queue is looked at
+ * @param node this member's name, which must be unique in the group
+ * @param bindAddress the address to listen on and to advertise; not a wildcard
+ * @param port the UDP and TCP port, 1 to 65535
+ * @param enableCompression whether to compress packets if that makes them smaller
+ * @param handoffQueueDepth how many packets are read, and how many updates may wait, before timers run; at least 1
+ * @param queueCheckInterval how often to check the length of the broadcast queue
  */
 public record AgentSettings(
         String node,

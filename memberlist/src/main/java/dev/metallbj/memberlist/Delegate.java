@@ -10,67 +10,76 @@ import java.util.Set;
 import org.slf4j.LoggerFactory;
 
 /**
- * The application around an agent: what the agent asks it, and tells it. Everything is called on the agent's thread and must not block. Only {@link #peers}
- * has to be there. Times of members are those of {@code System.nanoTime}.
+ * The application's callbacks for an agent. All run on the agent's thread and must not block. Only {@link #peers} is
+ * required. Member times come from {@code System.nanoTime}.
  */
 @FunctionalInterface
 public interface Delegate {
     /**
-     * Whom to meet: names and addresses, this member included or not. They all listen on the port of this one. Who is listed here and no live member is
-     * tried again and again. Asked when the port opens, and after {@link MemberlistAgent#peersChanged}.
+     * Returns the names and addresses of the peers to join, with or without this member. All use this member's port. A
+     * peer that is not a live member is retried indefinitely. Called when the port opens, and after
+     * {@link MemberlistAgent#peersChanged}.
      */
     Map<String, InetAddress> peers();
 
     /**
-     * The names of all who may be members, besides the {@link #peers}; empty = not known, so anybody may. Of others only a few are taken, and they are
-     * not published. Asked when the port opens, and after {@link MemberlistAgent#nodesChanged}.
+     * Returns the names that may be members, in addition to the {@link #peers}. An empty set allows any name. Only a
+     * few members with other names are accepted, and they are not published. Called when the port opens, and after
+     * {@link MemberlistAgent#nodesChanged}.
      */
     default Set<String> nodes() {
         return Set.of();
     }
 
-    /** Whether a member that says this about itself is one of these agents: only they can be judged by times shorter than {@link Parameters#LAN}. */
+    /**
+     * Returns whether a member with this metadata runs this implementation. Only such members get shorter timeouts than
+     * {@link Parameters#LAN}.
+     */
     default boolean isOurs(Bytes meta) {
         return false;
     }
 
-    /** Another {@link MemberlistAgent#view} is published. */
+    /** Called after a new {@link MemberlistAgent#view} is published. */
     default void changed() {}
 
-    /** Somebody became a member, or one again; strangers too. */
+    /** Called when a member joins or rejoins, even if it is not listed. */
     default void joined(Member member) {}
 
-    /** A member died or left, as its status says. */
+    /** Called when a member has died or left; its status shows which. */
     default void gone(Member member) {}
 
-    /** The program around another member says something to this one, by {@link MemberlistAgent#tell}. */
+    /** Receives a message that another member sent with {@link MemberlistAgent#tell}. */
     default void told(Bytes content) {}
 
-    /** The agent's thread runs: called before and after it waits for something to do and after work on a stream, at least every five seconds. */
+    /**
+     * A liveness callback. It runs before and after the agent waits, after stream work, and at least every five
+     * seconds.
+     */
     default void turned() {}
 
     /**
-     * Something is wrong that a person can put right. For the same thing at most once in ten minutes.
+     * Reports a problem that a user can fix, at most once in ten minutes for the same problem.
      *
-     * @param text what is wrong, with names and addresses
+     * @param text the description, with names and addresses
      */
     default void problem(Problem problem, String text) {
         LoggerFactory.getLogger(MemberlistAgent.class).warn(text);
     }
 
-    /** All that is wrong at present, each time that this changes. What comes again and again is over half a minute after the last time. */
+    /** Called with all current problems when they change. A recurring one ends 30 s after its last occurrence. */
     default void problems(List<PresentProblem> present) {}
 
     /**
-     * Whether a listed peer that was a member and is gone ought to be there. Then its silence is a problem; otherwise it may just be switched off.
+     * Returns whether a listed peer that is no longer a member should be running. If so, its silence is a problem;
+     * otherwise it may just be turned off.
      *
-     * @param name of the peer
+     * @param name the peer's name
      */
     default boolean isMissed(String name) {
         return false;
     }
 
-    /** Gets what is counted; asked once. */
+    /** Returns the receiver of the agent's metrics. Called once. */
     default Meter meter() {
         return Meter.NONE;
     }

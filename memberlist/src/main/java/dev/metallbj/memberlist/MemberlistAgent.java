@@ -5,11 +5,11 @@ import dev.metallbj.memberlist.wire.Bytes;
 import java.util.Set;
 
 /**
- * One member of a group: finds out who of the others is there, and what they say about themselves. Its thread "gossip" owns everything; the
- * methods here leave requests for it, from any thread, and never block, except {@link #awaitLeft} and {@link #close}.
+ * One member of a gossip group, which tracks the other members and their metadata. Its "gossip" thread owns all state.
+ * The methods are thread-safe and queue requests for that thread; only {@link #awaitLeft} and {@link #close} block.
  *
- * <p>A port that cannot be opened, a wrong key, whatever a peer sends: nothing of it is thrown here. The {@link Delegate} is told, and the agent
- * keeps running. Source: docs/development/gossip.md.
+ * <p>Bind failures, wrong keys and invalid input from peers never cause an exception. They are reported to the
+ * {@link Delegate}, and the agent keeps running. See docs/development/gossip.md.
  */
 public final class MemberlistAgent implements AutoCloseable {
     private static final long CLOSE_MILLIS = 1_000;
@@ -36,18 +36,18 @@ public final class MemberlistAgent implements AutoCloseable {
         return agent;
     }
 
-    /** Starts the thread; once. Until {@link #open} it only turns. */
+    /** Starts the thread, which is idle until {@link #open}. Call it once. */
     public void start() {
         host.start(engine);
     }
 
-    /** {@link Delegate#peers} says something else now. */
+    /** Records that the result of {@link Delegate#peers} has changed. */
     public void peersChanged() {
         requests.peersChanged();
         host.wake();
     }
 
-    /** {@link Delegate#nodes} says something else now. */
+    /** Records that the result of {@link Delegate#nodes} has changed. */
     public void nodesChanged() {
         requests.nodesChanged();
         host.wake();
@@ -70,14 +70,15 @@ public final class MemberlistAgent implements AutoCloseable {
     }
 
     /**
-     * When the loop wanted to look at its timers: a {@code System.nanoTime}, {@code Long.MAX_VALUE} when it has none. When that is well in
-     * the past, this process gets too little CPU for gossip. Packets that wait in the sockets do not count. One volatile read, any thread.
+     * Returns when the loop's next timer is due, as a {@code System.nanoTime}, or {@code Long.MAX_VALUE} if there is
+     * none. A time well in the past shows that gossip is starved of CPU. Packets that wait in the sockets do not count.
+     * Costs one volatile read.
      */
     public long dueAt() {
         return engine.dueAt();
     }
 
-    /** Opens the port and joins. Before this nobody knows of this member. A port that cannot be opened is tried again and again. */
+    /** Opens the port and joins the group. Until then, no peer knows this member. A failed bind is retried. */
     public void open() {
         if (requests.open()) {
             host.wake();
@@ -85,7 +86,7 @@ public final class MemberlistAgent implements AutoCloseable {
     }
 
     /**
-     * What this member says about itself from now on.
+     * Sets this member's metadata.
      *
      * @throws IllegalArgumentException if that is longer than 512 bytes
      */
@@ -96,7 +97,7 @@ public final class MemberlistAgent implements AutoCloseable {
     }
 
     /**
-     * Says something to the program around another member, in one packet that may be lost; {@link Delegate#told} gets it there.
+     * Sends a message to another member's {@link Delegate#told}, in one packet that may be lost.
      *
      * @param content a few hundred bytes at most
      */
@@ -105,45 +106,48 @@ public final class MemberlistAgent implements AutoCloseable {
         host.wake();
     }
 
-    /** The members from which this one would take over something: they are looked at closely when they fall silent. */
+    /** Sets the members from which this one would take over. They are probed more closely when they fall silent. */
     public void successions(Set<String> nodes) {
         requests.successions(nodes);
         host.wake();
     }
 
-    /** The network was gone, and what is known may be old: joins anew. {@link View.Phase#STARTING} from now on until that is done. */
+    /**
+     * Joins again after a network outage, when the state may be stale. The phase is {@link View.Phase#STARTING}
+     * meanwhile.
+     */
     public void rejoin() {
         requests.rejoin();
         host.wake();
     }
 
     /**
-     * This process was stopped: asks members that were live before whether they still hold this one for live. {@link View#confirmedAt} becomes at least
-     * {@code since} when one has answered, or none has within 300 ms.
+     * After a process pause, asks previously live members whether they still consider this one live.
+     * {@link View#confirmedAt} becomes at least {@code since} when one responds, or after 300 ms.
      *
-     * @param since as {@code System.nanoTime}, later than the stop
+     * @param since a {@code System.nanoTime} after the pause
      */
     public void confirm(long since) {
         requests.confirm(since);
         host.wake();
     }
 
-    /** Tells everybody that this member goes; it stays quiet from then on. */
+    /** Notifies the group that this member is leaving, and stops gossiping. */
     public void leave() {
         requests.leave();
         host.wake();
     }
 
     /**
-     * After {@link #leave}: waits until everybody was told, or there is nobody to tell.
+     * Waits, after {@link #leave}, until the members have been notified or there are none.
      *
-     * @return whether that was so within the time given
+     * @return false on timeout
      */
     public boolean awaitLeft(long millis) throws InterruptedException {
         return engine.awaitQuiet(millis);
     }
 
-    /** Ends the thread and closes the port; nobody is told. Waits up to a second for the thread. */
+    /** Ends the thread and closes the port without notifying the group. Waits up to a second for the thread. */
     @Override
     public void close() {
         requests.close();

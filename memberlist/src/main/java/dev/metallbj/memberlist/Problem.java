@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist;
 
-/** What a person can put right. */
+/** The problems that a user can fix. */
 public enum Problem {
     /** Packets that are encrypted with another key, or damaged. */
     WRONG_KEY,

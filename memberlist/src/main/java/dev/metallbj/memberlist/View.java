@@ -4,14 +4,14 @@ import dev.metallbj.memberlist.state.Member;
 import java.util.Map;
 
 /**
- * The group as one member sees it at one moment. Immutable. Times are those of {@code System.nanoTime}.
+ * One member's immutable snapshot of the group. Times come from {@code System.nanoTime}.
  *
- * @param phase whether this member has met others
- * @param since when {@code phase} became what it is
- * @param peers every other member known, by name: the live ones, and for an hour those that left or died
- * @param confirmedAt what is said here was true at that time for certain, see {@link MemberlistAgent#confirm}
- * @param shortestDetection nanoseconds: after so long a silence of this member others may have declared it dead
- * @param reception how the others took it when this member came to them last
+ * @param phase this member's progress in joining
+ * @param since when {@code phase} last changed
+ * @param peers the other members by name: the live ones, and those that left or died in the last hour
+ * @param confirmedAt when this snapshot was last confirmed; see {@link MemberlistAgent#confirm}
+ * @param shortestDetection the silence, in nanoseconds, after which other members may have declared this one dead
+ * @param reception how the group regarded this member when it last joined
  */
 public record View(
         Phase phase,
@@ -20,13 +20,13 @@ public record View(
         long confirmedAt,
         long shortestDetection,
         Reception reception) {
-    /** Whether a member has met others. */
+    /** A member's progress in joining the group. */
     public enum Phase {
-        /** Nobody was met yet, and it is not certain that there is nobody. */
+        /** No peer has been reached yet, and some may still respond. */
         STARTING,
-        /** An exchange with a peer has succeeded. */
+        /** A push/pull sync with a peer has succeeded. */
         JOINED,
-        /** Every peer refused or stayed silent, or there is none. */
+        /** Every peer refused the connection or timed out, or there are no peers. */
         ALONE
     }
 

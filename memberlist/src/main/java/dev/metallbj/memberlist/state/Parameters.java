@@ -3,29 +3,33 @@ package dev.metallbj.memberlist.state;
 import java.time.Duration;
 
 /**
- * What trades speed of detection against traffic and false alarms. The names are those of memberlist's configuration.
+ * The protocol parameters, which trade detection speed against traffic and false positives. The names are those of
+ * hashicorp/memberlist.
  *
- * @param tcpTimeout for a whole stream: connecting, the exchange, closing. Too short breaks exchanges of large groups on slow networks
- * @param indirectChecks how many others are asked to ping a node that does not answer us. More survive more loss, and cost that many packets
- *     for each missing answer
- * @param retransmitMult each piece of news is sent this often, times ceil(log10(n + 1)). More reaches everybody in spite of loss; traffic
- *     grows in proportion
- * @param suspicionMult a suspect has this many probe intervals, times log10(n), to refute. Less detects faster and buries a node that is
- *     merely slow; the others whose confirmation makes it faster are this number less two
- * @param suspicionMaxTimeoutMult without any confirmation a suspicion lasts this many times longer. Protects the group from one node whose
- *     own network is broken
- * @param pushPullInterval between exchanges of everything with one node; longer above 32 nodes. Heals what gossip missed, at the cost of
- *     the whole state each time
- * @param probeTimeout until others are asked to ping. Should exceed the usual round trip; shorter costs packets, not correctness
- * @param probeInterval between probes, and how long one may take in all. A dead node is noticed after this times about n/(n-1) in the mean
+ * @param tcpTimeout for a whole stream: connecting, the exchange, closing. Too short breaks exchanges of large groups
+ *     on slow networks
+ * @param indirectChecks how many others are asked to ping a node that does not answer us. More survive more loss, and
+ *     cost that many packets for each missing answer
+ * @param retransmitMult each piece of news is sent this often, times ceil(log10(n + 1)). More reaches everybody in
+ *     spite of loss; traffic grows in proportion
+ * @param suspicionMult a suspect has this many probe intervals, times log10(n), to refute. Less detects faster and
+ *     buries a node that is merely slow; the others whose confirmation makes it faster are this number less two
+ * @param suspicionMaxTimeoutMult without any confirmation a suspicion lasts this many times longer. Protects the group
+ *     from one node whose own network is broken
+ * @param pushPullInterval between exchanges of everything with one node; longer above 32 nodes. Heals what gossip
+ *     missed, at the cost of the whole state each time
+ * @param probeTimeout until others are asked to ping. Should exceed the usual round trip; shorter costs packets, not
+ *     correctness
+ * @param probeInterval between probes, and how long one may take in all. A dead node is noticed after this times about
+ *     n/(n-1) in the mean
  * @param disableTcpPings do not ask by TCP what UDP did not answer. Loses what tells a paused process from a dead node
  * @param awarenessMaxMultiplier a node that seems to be slow itself multiplies its probe interval by up to this
  * @param gossipNodes to how many nodes news goes each time
  * @param gossipInterval between rounds of gossip. Shorter spreads news faster, with more packets
  * @param gossipToTheDeadTime how long news still goes to a dead node, so that it can refute; after that it is forgotten
  * @param udpBufferSize largest UDP payload, in bytes. Beyond the path's MTU packets are fragmented
- * @param adoptVersions a newcomer announces the versions of the first node that it meets, so that a group of serf lets it in. The originals
- *     do not; false is for comparison with them
+ * @param adoptVersions a newcomer announces the versions of the first node that it meets, so that a group of serf lets
+ *     it in. The originals do not; false is for comparison with them
  */
 public record Parameters(
         Duration tcpTimeout,
@@ -80,8 +84,9 @@ public record Parameters(
             true);
 
     /**
-     * Ours, chosen by {@code make simulation}: a dead node of three is gone after about 0.3 seconds. So short times are safe only because TCP tells a paused process from a
-     * dead node, see {@link Silence}. Used among members of our kind; an original is judged by {@link #LAN}.
+     * This project's profile, tuned with {@code make simulation}: in a group of three, a failure is detected in about
+     * 0.3 seconds. That is safe only because TCP distinguishes a paused process from a dead node; see {@link Silence}.
+     * Members that run hashicorp/memberlist get the timeouts of {@link #LAN}.
      */
     public static final Parameters FAST = new Parameters(
             Duration.ofSeconds(10),
