@@ -279,7 +279,8 @@ public final class AnnouncementLog {
             case SplitBrainAvoided avoided -> say(avoided);
             case Notice.StandIn(News news) -> say(news);
             case DuplicateAnswer duplicate -> say(duplicate);
-            case Notice.DuplicateOver _, Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
+            case Notice.DuplicateOver _,
+                    Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
             case AddressConflict conflict -> say(conflict);
             case ConflictOver over ->
                 LOG.atInfo()
