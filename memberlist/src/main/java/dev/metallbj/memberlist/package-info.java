@@ -1,12 +1,12 @@
 /**
- * Membership of a group by gossip, in the protocol of hashicorp/memberlist: the edge around {@link dev.metallbj.memberlist.wire} and
- * {@link dev.metallbj.memberlist.state}, with sockets, clock and random numbers.
+ * Gossip-based group membership, compatible with hashicorp/memberlist. This package adds sockets, a clock and
+ * randomness to {@link dev.metallbj.memberlist.wire} and {@link dev.metallbj.memberlist.state}.
  *
- * <p>Begin at {@link dev.metallbj.memberlist.MemberlistAgent} and {@link dev.metallbj.memberlist.Delegate}. Owns: the UDP and the TCP port, all streams
- * and their deadlines, the membership, and what is published of it. One thread, "gossip", does everything; others only leave requests. After a pause it
- * reads its sockets before its timers fire. All that a peer can make it hold is bounded, see {@link dev.metallbj.memberlist.Bounds}. Times inside are
- * those of {@link dev.metallbj.memberlist.LoopClock}. Must not know: the application, and what a change of the group means to it. Source:
- * docs/development/gossip.md.
+ * <p>Start with {@link dev.metallbj.memberlist.MemberlistAgent} and {@link dev.metallbj.memberlist.Delegate}. One
+ * thread, "gossip", owns the ports, the streams and the membership; other threads only queue requests. After a pause,
+ * it reads its sockets before it fires timers. {@link dev.metallbj.memberlist.Bounds} limits the memory that a peer can
+ * make it use. Internal times come from {@link dev.metallbj.memberlist.LoopClock}. The package must not depend on the
+ * application. See docs/development/gossip.md.
  */
 @NullMarked
 package dev.metallbj.memberlist;

@@ -1,8 +1,8 @@
 package dev.metallbj.memberlist.state;
 
 /**
- * How much this node doubts itself (Lifeguard's local health): 0 is healthy. A node whose probes fail without anybody else noticing, or who
- * has to refute, is probably slow itself, and then gives others more time.
+ * Lifeguard's local health score, where 0 is healthy. A node whose probes fail only for itself, or that has to refute
+ * suspicions, is probably slow, and gives other members more time.
  */
 final class Awareness {
     private final int max;

@@ -12,18 +12,22 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The group as one node sees it: give it the time and what happened, do what it returns, and wake it at {@link #wakeAt()}.
+ * The membership state machine of one node. Pass it the time and an input, perform the outputs, and call it again at
+ * {@link #wakeAt()}.
  *
- * <p>For one thread. Nothing in it blocks, and nothing that a peer can send makes it throw.
+ * <p>Not thread-safe. It never blocks, and no input from a peer makes it throw.
  */
 public final class Membership {
-    /** Firing later than this means that the whole loop was stopped (CPU quota, GC), not that it was busy. */
+    /** A timer that fires later than this shows that the loop was paused (CPU throttling, GC) rather than busy. */
     private static final long STALL = Duration.ofMillis(10).toNanos();
 
-    /** Others bury a member after three seconds at most and forget it after GossipToTheDeadTime; news from before such a stop is old. */
+    /**
+     * Peers declare a member dead within three seconds and forget it after GossipToTheDeadTime, so updates from before
+     * such a pause are stale.
+     */
     private static final long LONG_STOP = Duration.ofSeconds(10).toNanos();
 
-    /** After a long stop all streams that had waited are read within this time. */
+    /** After a long pause, all waiting streams are read within this time. */
     private static final long BACKLOG = Duration.ofMillis(500).toNanos();
 
     private final Listing listing = new Listing();
@@ -41,21 +45,22 @@ public final class Membership {
     private final Exchanges exchanges;
     private boolean leaveReported;
     private long longStopEndedAt = Node.NEVER;
-    /** After a long stop, until what had arrived meanwhile is handled. */
+    /** True after a long pause, until the input that arrived meanwhile has been handled. */
     private boolean catchingUp;
 
     private long steppedAt;
-    /** Nothing if there was a step since it was asked for last: of many messages in a row each would look at all that waits. */
+    /** Cached, and cleared by each step. Otherwise each message in a batch would scan all timers. */
     private OptionalLong wakeAt = OptionalLong.empty();
 
     /**
      * Starts a group of one.
      *
-     * @param parameters of this node, and for those of its kind; an original is given at least {@link Parameters#LAN}
-     * @param isOurs recognises the metadata of our own kind
-     * @param packetOverhead bytes of a packet that its envelopes may take
-     * @param random all random choices; seeded in tests
-     * @param now monotonic, in nanoseconds, not negative
+     * @param parameters the parameters for this node and for members of this implementation; hashicorp/memberlist
+     *     members get at least {@link Parameters#LAN}
+     * @param isOurs recognizes this implementation's metadata
+     * @param packetOverhead the maximum size of a packet's envelopes, in bytes
+     * @param random the source of all random choices; seeded in tests
+     * @param now monotonic nanoseconds, not negative
      */
     public Membership(
             Self self,
@@ -82,13 +87,13 @@ public final class Membership {
     }
 
     /**
-     * Takes one thing that happened.
+     * Processes one input.
      *
-     * @param now not before that of the last step
-     * @return what to do, in this order
+     * @param now not earlier than in the previous step
+     * @return the actions to perform, in order
      */
     public List<Output> step(long now, Input input) {
-        // Before anything else: what is handled first after a stop may already move the timer that is late.
+        // Checked first, because the first input after a pause may reschedule the late timer.
         if (now - steppedAt > STALL) {
             long late = now - Math.max(wakeAt(), steppedAt);
             if (late > STALL) {
@@ -147,7 +152,7 @@ public final class Membership {
         }
     }
 
-    /** Becomes another number whenever {@link #members} says something new about who there is, a status or metadata. */
+    /** Returns a number that changes with the set of {@link #members}, their status or their metadata. */
     public long revision() {
         return nodes.revision();
     }
@@ -161,8 +166,8 @@ public final class Membership {
     }
 
     /**
-     * Everything known, to send in a push/pull. After a long stop members are left out until they have been heard of again: the others may
-     * have buried and forgotten them meanwhile, and would take old news for new.
+     * Returns the state to send in a push/pull sync. After a long pause, members are omitted until they are heard of
+     * again: peers may have declared them dead and forgotten them, and would take the stale entries for new ones.
      */
     public Message.PushPull localState(boolean join) {
         return new Message.PushPull(
@@ -184,7 +189,7 @@ public final class Membership {
         return self.node().view();
     }
 
-    /** How many pieces of news wait to be gossiped. */
+    /** Returns the number of queued broadcasts. */
     public int queued() {
         return queue.size() + strangersQueue.size();
     }
@@ -193,7 +198,7 @@ public final class Membership {
         return nodes.isSelf(node) || node.isGone() || node.heardAt() >= longStopEndedAt;
     }
 
-    /** How many questions of this node, pings for others and looks at suspects are under way or not forgotten yet. */
+    /** Returns the number of probes, relayed pings and suspect checks that are running or still remembered. */
     public int pending() {
         return prober.pending() + relays.pending() + watch.pending();
     }
@@ -225,8 +230,8 @@ public final class Membership {
     }
 
     /**
-     * What came meanwhile is handled before the timers, so answers are not lost. But others could not be told apart from dead by looks that
-     * this node did not make, see {@link Suspicion}.
+     * Handles a pause. Waiting input is processed before the timers, so no ack is lost. But the probes that this node
+     * did not send cannot show that a member is dead; see {@link Suspicion}.
      */
     private void stopped(long late, long now) {
         if (late > LONG_STOP && !self.isLeaving()) {
@@ -258,7 +263,7 @@ public final class Membership {
         switch (message) {
             case Message.Ping ping -> {
                 answer(ping, from);
-                // What has waited in the socket says nothing about now.
+                // A packet that waited in the socket does not show that its sender is alive now.
                 if (!catchingUp) {
                     prober.askedBy(from, now);
                 }
@@ -270,13 +275,13 @@ public final class Membership {
                 }
             }
             case Message.Nack nack -> prober.nacked(nack.sequence());
-            // What waited in the socket while others buried and forgot somebody would wake the dead.
+            // A stale update could revive a member that the peers have declared dead and forgotten.
             case Message.News news when catchingUp && !isForSelf(news) -> {}
             case Message.Alive alive -> rules.alive(alive, now);
             case Message.Suspect suspect -> rules.suspect(suspect, now);
             case Message.Dead dead -> rules.dead(dead, now);
             case Message.User(Bytes content) -> outbox.add(new Output.Told(content));
-            // These come by TCP, and the agent deals with them.
+            // These arrive by TCP, and the agent handles them.
             case Message.PushPull exchange -> {}
             case Message.Failure failure -> {}
         }
@@ -289,7 +294,7 @@ public final class Membership {
         }
     }
 
-    /** A ping for another name reached this node by a stale address: silence is the right answer. */
+    /** Acks a ping. A ping for another name came by a stale address and is ignored. */
     private void answer(Message.Ping ping, Endpoint from) {
         if (isForSelf(ping)) {
             outbox.send(answerTo(ping.replyTo(), from), new Message.Ack(ping.sequence(), Bytes.EMPTY));
@@ -301,7 +306,7 @@ public final class Membership {
         return ping.node().isEmpty() || ping.node().equals(self.node().name());
     }
 
-    /** Streams that others opened during a long stop have waited with what was true then. */
+    /** Streams that peers opened during a long pause carry stale state. */
     private boolean mayBeOld(Optional<Endpoint> dialled, long now) {
         return catchingUp || dialled.isEmpty() && now - longStopEndedAt < BACKLOG;
     }
@@ -327,7 +332,7 @@ public final class Membership {
         }
     }
 
-    // The three below let tests of this package look inside and play single steps of the originals.
+    // These three methods let the package's tests inspect the state and replay hashicorp/memberlist's steps.
 
     NodeTable nodes() {
         return nodes;

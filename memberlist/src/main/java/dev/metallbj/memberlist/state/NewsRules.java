@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What news about a node changes (SWIM section 4.2, with the originals' rules for names and addresses). Alive counts when its incarnation is
- * newer; suspect and dead when it is not older. What changed something is gossiped on.
+ * Applies alive, suspect and dead messages (SWIM section 4.2, with hashicorp/memberlist's rules for names and
+ * addresses). An alive message needs a newer incarnation, and the other two one that is not older. A message that
+ * changes the state is gossiped further.
  */
 final class NewsRules {
     /** More than the longest host name, which has 253 characters. */
@@ -30,7 +31,7 @@ final class NewsRules {
         this.listing = listing;
     }
 
-    /** A node lives. */
+    /** Applies an alive message. */
     void alive(Message.Alive news, long now) {
         boolean aboutSelf = isAboutSelf(news);
         if (aboutSelf && self.isLeaving() || !areSane(news.versions())) {
@@ -68,18 +69,18 @@ final class NewsRules {
     }
 
     /**
-     * One member whose versions do not fit makes everybody refuse everybody's exchanges, see {@link VersionCheck}. Listed nodes do
-     * fit; in groups of other programs those who come follow those who are there.
+     * One member with incompatible versions makes all members reject every push/pull sync; see {@link VersionCheck}.
+     * Listed nodes are compatible. In other applications' groups, new members adopt the existing versions.
      */
     private boolean isDivisive(Message.Alive news) {
-        // Who is known and sends none keeps those it has.
+        // A known node that sends no versions keeps its previous ones.
         boolean keeps = news.versions().equals(Versions.NONE) && nodes.find(news.node()) != null;
         return listing.knowsNodes()
                 && !keeps
                 && !VersionCheck.fit(news.versions(), self.node().versions());
     }
 
-    /** Longer news might fit into no packet and wait for ever. */
+    /** A message with a longer name might fit into no packet and stay queued forever. */
     private static boolean isName(String text) {
         return !text.isEmpty() && text.length() <= MAX_NAME;
     }
@@ -91,8 +92,8 @@ final class NewsRules {
     }
 
     /**
-     * The name of a node that left may be taken. That of a dead one only when the list says that the node moved, and that of a live one when
-     * it says that the node is there and not where it is thought to be: somebody else was faster.
+     * The name of a node that left may be reused. A dead node's may be reused only if the peer list shows that it
+     * moved, and a live node's only if the list shows that the current holder has the wrong address.
      */
     private boolean mayMove(Node node, Endpoint endpoint) {
         InetAddress listed = listing.address(node.name());
@@ -103,15 +104,15 @@ final class NewsRules {
         };
     }
 
-    /** All that are listed listen on one port. */
+    /** All listed peers use the same port. */
     private boolean isAt(Endpoint endpoint, @Nullable InetAddress address) {
         return endpoint.address().equals(address)
                 && endpoint.port() == self.node().endpoint().port();
     }
 
     /**
-     * The same incarnation with the same content is an echo. With other content it is from before a restart of this node, and must be
-     * overruled.
+     * The same incarnation with the same content is an echo. With other content, it predates a restart of this node and
+     * must be refuted.
      */
     private void aliveAboutSelf(Message.Alive news) {
         Node own = self.node();
@@ -138,7 +139,7 @@ final class NewsRules {
         }
     }
 
-    /** Somebody else suspects a node. */
+    /** Applies another node's suspicion. */
     void suspect(Message.Suspect news, long now) {
         suspect(news, Silence.HEARSAY, now);
     }
@@ -172,7 +173,7 @@ final class NewsRules {
         node.suspect(suspicion, news.incarnation(), now);
     }
 
-    /** A node is dead, or says itself that it leaves. */
+    /** Applies a dead or leave message. */
     void dead(Message.Dead news, long now) {
         Node node = nodes.find(news.node());
         if (node != null && !news.isLeave() && answeredJustNow(node, now)) {
@@ -214,8 +215,8 @@ final class NewsRules {
     }
 
     /**
-     * One of ours that asked or answered within its shortest suspicion, or whose kernel answered, cannot have been silent for so long that somebody may
-     * bury it: the others are cut off from it, not we. If its process is gone, the look that follows is refused and says so.
+     * A member of this implementation that, or whose kernel, was heard within its shortest suspicion timeout cannot be
+     * dead yet, so the accusers are cut off from it. If its process is gone, the next TCP probe is refused.
      */
     private boolean answeredJustNow(Node node, long now) {
         if (!profiles.isOurs(node) || node.isGone()) {

@@ -1,13 +1,15 @@
 package dev.metallbj.memberlist.state;
 
 /**
- * What this node itself knows about a member that does not answer. TCP tells apart what UDP cannot: the kernel completes a connection even
- * when the process does not run. (A refused connection is no silence: the process is gone.)
+ * This node's own evidence about an unresponsive member. TCP distinguishes cases that UDP cannot, because the kernel
+ * completes a connection even if the process is paused. A refused connection means that the process is gone.
  */
 enum Silence {
-    /** Somebody else suspects it; nothing seen here. Not enough to declare anybody dead quickly. */
+    /** Only another node suspects the member, which is not enough to declare it dead quickly. */
     HEARSAY,
-    /** A connection was made, but no answer came: the process is paused and its node lives, so no client is harmed yet. */
+    /**
+     * A connection succeeded but got no response. The process is paused and its node is up, so no client is harmed yet.
+     */
     PAUSED,
     /** No packet came back from the node at all. */
     TOTAL

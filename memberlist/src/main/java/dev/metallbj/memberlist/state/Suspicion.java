@@ -5,30 +5,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time that a suspect has to refute. It starts long and shrinks with every other node that suspects the same, so that one node with a
- * broken network of its own buries nobody (Lifeguard).
+ * The time that a suspect has to refute. It starts long and shrinks with each confirmation, so that one node with a
+ * broken network cannot declare members dead (Lifeguard).
  */
 final class Suspicion {
     private static final double MILLIS_PER_SECOND = 1e3;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** Without a silence of its own to show for it, this node waits so long before it declares anybody dead. */
+    /** How long this node waits before it declares a member dead whose silence it has not observed itself. */
     private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
 
     /**
-     * A kernel that answered during the suspicion must then be silent for so many times {@code min}. With one, three lost packets in a row
-     * buried a paused process: twice in six simulated hours at 1% loss.
+     * A kernel that responded during the suspicion must then be silent for this many times {@code min}. With 1, three
+     * lost packets got a paused process declared dead twice in six simulated hours at 1% loss.
      */
     private static final int KERNEL_SILENCE = 2;
 
     /**
-     * So many looks at the suspect must have stayed without an answer, besides that of the probe that began it. In time they are made within
-     * {@code min}; a process that is stopped again and again makes one each time that it runs.
+     * How many extra probes must go unanswered after the first. They normally fit within {@code min}; a process that is
+     * paused repeatedly sends one each time it runs.
      */
     private static final int LOOKS = 3;
 
-    /** The same if its kernel has answered during the suspicion, or if no probe of this node had failed. */
+    /** The same number if the suspect's kernel has responded, or if no probe of this node had failed. */
     private static final int UNEXPECTED_LOOKS = 6;
 
     private final int wanted;
@@ -81,7 +81,7 @@ final class Suspicion {
         return new Suspicion(accuser, wanted, lookEvery, min, max, now, silence);
     }
 
-    /** Another node suspects the same. Returns whether that is news: still needed, and of a node that has not said so before. */
+    /** Records another node's suspicion. Returns whether it is a new confirmation that was still needed. */
     boolean confirm(String accuser) {
         if (confirmations() >= wanted || from.contains(accuser)) {
             return false;
@@ -119,7 +119,7 @@ final class Suspicion {
         return Math.max(min, (long) Math.floor(MILLIS_PER_SECOND * seconds) * NANOS_PER_MILLI);
     }
 
-    /** What this node saw now. */
+    /** Records this node's own observation. */
     void observe(Silence seen, long now) {
         silence = seen;
         if (seen == Silence.PAUSED) {
@@ -128,7 +128,7 @@ final class Suspicion {
         }
     }
 
-    /** A probe of this node failed: it does not go by what others say alone. */
+    /** Records that this node's own probe failed. */
     void firstHand() {
         firstHand = true;
     }
@@ -137,14 +137,14 @@ final class Suspicion {
         return firstHand;
     }
 
-    /** This node asks the suspect once more. */
+    /** Records an extra probe of the suspect. */
     void looked(long now) {
         if (++looks <= looksNeeded()) {
             enoughLooksAt = now + lookEvery;
         }
     }
 
-    /** It answered one of the questions. */
+    /** Records that the suspect acked a probe. */
     void answered() {
         looks = 0;
     }
@@ -157,7 +157,7 @@ final class Suspicion {
         return silence;
     }
 
-    /** This node was stopped for so long and could not hear a refutation. */
+    /** Extends the deadline by a pause during which this node could not hear a refutation. */
     void postpone(long nanos) {
         postponed += nanos;
     }

@@ -30,7 +30,7 @@ final class Publisher {
     /** The length of a pause after which all IPs still have to be claimed again, or 0. */
     private long stoppedNanos;
 
-    /** When the pause ended, in epoch milliseconds. Older frames get no reply. Reset after {@link #BUFFER_DRAIN_TIME}. */
+    /** The end of the pause, in epoch ms. Older frames get no reply. Reset after {@link #BUFFER_DRAIN_TIME}. */
     private long notBefore = Long.MIN_VALUE;
 
     /** The same moment in monotonic nanoseconds. */
