@@ -187,10 +187,8 @@ final class GratuitousSchedule {
         }
         lane.laterFree = afterOne(lane.laterFree, now, LATER_ROUNDS);
         if (burst.next == Form.REPLY) {
-            burst.next =
-                    Form
-                            .REQUEST; // The burst stays at the head of the queue, so that both forms of a round are
-                                      // sent together.
+            burst.next = Form.REQUEST; // The burst stays at the head of the queue, so that both forms of a round are
+            // sent together.
             return Optional.of(frame(burst, Form.REPLY));
         }
         lane.later.remove();
