@@ -75,6 +75,14 @@ public final class Auditor {
             for (Neighbor neighbor : neighbors.on(interfaceName)) {
                 if (neighbor.reachability == Reachability.REPLYING && !neighbors.isLive(neighbor.node)) {
                     auditClosely(neighbor, 1, now);
+                } else if (!auditLiveSpeakers
+                        && neighbor.reachability == Reachability.SILENT
+                        && neighbors.isLive(neighbor.node)) {
+                    // Without the regular audit, it would stay silent forever.
+                    if (now >= neighbor.nextAudit) {
+                        audit(neighbor, now);
+                    }
+                    nextDue = Math.min(nextDue, neighbor.nextAudit);
                 }
             }
         }

@@ -38,6 +38,9 @@ final class Neighbor {
     /** When it last replied for an IP that was being probed. */
     long repliedAt = LONG_AGO;
 
+    /** When it last replied to any probe. */
+    long answeredAt = LONG_AGO;
+
     /** When it last claimed an IP that it had not claimed before. */
     long tookIpAt = LONG_AGO;
 

@@ -125,9 +125,14 @@ public final class Neighbors {
                         && interfaceHeardAt.containsKey(interfaceName);
     }
 
-    /** Returns whether the node is {@linkplain #isAudible(String, String) audible} on any interface. */
-    public boolean isAudible(String node) {
-        return interfaceHeardAt.keySet().stream().anyMatch(name -> isAudible(node, name));
+    /** Records a reply to one of this speaker's probes. Unlike a claim, it shows that the node also receives frames. */
+    public void answered(String node, String interfaceName, long now) {
+        get(node, interfaceName).answeredAt = now;
+    }
+
+    /** Returns the last time that was passed to {@link #answered}. */
+    public long answeredAt(String node, String interfaceName) {
+        return find(node, interfaceName).map(neighbor -> neighbor.answeredAt).orElse(Neighbor.LONG_AGO);
     }
 
     /** Returns whether the node's speaker has stopped replying on the interface. */

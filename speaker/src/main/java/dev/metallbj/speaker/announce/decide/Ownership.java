@@ -58,6 +58,7 @@ final class Ownership {
 
     private static final long CONTEST_TIMEOUT = Duration.ofMillis(1_500).toNanos();
     private static final long GOSSIP_DELAY = Duration.ofMillis(300).toNanos();
+    private static final long NO_VIEW = -1;
     private static final long NOT_HEARD = Long.MIN_VALUE;
 
     /** Claims from a node that ranks lower in this speaker's view. */
@@ -93,7 +94,7 @@ final class Ownership {
     private boolean deferring;
 
     /** The view with which this speaker lost a disagreement. It does not try again until that has changed. */
-    private long lostWithView = -1;
+    private long lostWithView = NO_VIEW;
 
     private @Nullable Contest contest;
 
@@ -148,6 +149,7 @@ final class Ownership {
         boolean ranksFirst = situation.isSelf(first);
         boolean isCandidate = order.contains(situation.self());
         deferring &= ranksFirst;
+        lostWithView = ranksFirst ? lostWithView : NO_VIEW;
 
         if (unclaimed && isCandidate) {
             if (!situation.isProbingElsewhere(this)) {
@@ -182,7 +184,10 @@ final class Ownership {
             return NOBODY;
         }
 
-        boolean ownerKeepsIp = situation.keeps(owner, replier, !ranksFirst || deferring);
+        // A live owner does not keep an IP that it won only in a tie-break, or only on some of the interfaces.
+        boolean disputed =
+                ranksFirst && situation.isLive(owner) && (lostWithView != NO_VIEW || situation.announces(ip));
+        boolean ownerKeepsIp = !disputed && situation.keeps(owner, replier, !ranksFirst || deferring);
         if (ranksFirst && !ownerKeepsIp && situation.viewOf(replier) != lostWithView) {
             take(situation, first, "the owner ranks lower");
             return NOBODY;
@@ -243,6 +248,7 @@ final class Ownership {
         awaited = passedOver;
         unclaimed = false;
         deferring = false;
+        lostWithView = NO_VIEW;
         time = NEVER;
         probe(situation, NOBODY);
         enter(situation, State.ANNOUNCING, reason);
@@ -310,7 +316,8 @@ final class Ownership {
     /** Yields if the claiming node now ranks higher, or if the two speakers disagree and the other knows better. */
     private boolean losesContest(Situation situation, Contest current) {
         boolean outranked = situation.isOutrankedBy(current.node);
-        if (!outranked && !situation.losesDisagreement(current.node, current.lastClaim - current.firstClaim)) {
+        if (!outranked
+                && !situation.losesDisagreement(current.node, interfaceName, current.lastClaim - current.firstClaim)) {
             return false;
         }
         lostWithView = outranked ? lostWithView : situation.viewOf(current.node);
@@ -327,8 +334,8 @@ final class Ownership {
     void heardWhileHeld(Situation situation, String node, String named, boolean gratuitous) {
         if (situation.isSelf(named) && state == State.ANNOUNCING) {
             situation.defend(ip); // This ends the other speaker's stand-in.
-        } else if (node.equals(owner) || situation.isOutrankedBy(node) || gratuitous && state == State.RELEASING) {
-            boolean planned = gratuitous && state == State.RELEASING;
+        } else if (node.equals(owner) || situation.isOutrankedBy(node)) {
+            boolean planned = gratuitous && state == State.RELEASING && node.equals(awaited);
             deferring = node.equals(owner);
             yieldTo(situation, node, situation.isSelf(named) ? node : named, "it announces the IP");
             time = planned ? NEVER : time;

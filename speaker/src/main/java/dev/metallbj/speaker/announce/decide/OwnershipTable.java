@@ -91,6 +91,9 @@ public final class OwnershipTable {
      */
     public void heard(String node, String named, Claim claim, long now) {
         context.prober.heard(node, claim.station(), new Target(claim.ip(), claim.interfaceName()), now);
+        if (!claim.form().isGratuitous()) {
+            context.neighbors.answered(node, claim.interfaceName(), now);
+        }
         for (String name : sharers.inOrder(claim.ip())) {
             ServiceState service = services.get(name);
             if (service != null) {

@@ -201,9 +201,18 @@ final class Situation {
         }
         boolean mayStay = rules().keepsTakenOverIps()
                 && !service.homeRequested
-                && neighbors.isAudible(replier)
+                && isAudible(replier)
                 && (established || !isLive(owner) || context.hasTakenOverIps(owner));
         return mayStay ? wins(owner, asHome(owner)) : !isLive(owner) && wins(owner, view);
+    }
+
+    private boolean isAudible(String node) {
+        return service.ownerships.stream().anyMatch(ownership -> neighbors.isAudible(node, ownership.interfaceName));
+    }
+
+    /** Returns whether this speaker claims the IP on any interface. */
+    boolean announces(IpAddress ip) {
+        return service.ownerships(ip).stream().anyMatch(ownership -> ownership.state() == Ownership.State.ANNOUNCING);
     }
 
     private boolean keeps(String owner) {
@@ -239,7 +248,7 @@ final class Situation {
      *
      * @param duration from the other speaker's first claim to its latest
      */
-    boolean losesDisagreement(String node, long duration) {
+    boolean losesDisagreement(String node, String interfaceName, long duration) {
         Optional<MemberMeta> meta = neighbors.isLive(node) ? neighbors.meta(node) : Optional.empty();
         long homes = context.cluster.revisions().homes();
         long otherHomes = meta.map(other -> other.homes().seen()).orElse(0L);
@@ -247,7 +256,11 @@ final class Situation {
                 meta.map(other -> other.takeovers().contestRevision()).orElse(0L);
         return rules().homes() && otherHomes > homes
                 || duration >= PERSISTENT_CLAIM && otherRevision > revision()
-                || duration >= DEADLOCKED_CLAIM && rules().keepsTakenOverIps() && node.compareTo(self()) < 0;
+                || duration >= DEADLOCKED_CLAIM
+                        && rules().keepsTakenOverIps()
+                        && node.compareTo(self()) < 0
+                        // A node that sends but does not receive keeps claiming, and serves no client.
+                        && now - neighbors.answeredAt(node, interfaceName) < DEADLOCKED_CLAIM;
     }
 
     /** Returns how long to reply without a claim from the next owner. Where its claim would be heard, there is no limit. */
@@ -264,7 +277,7 @@ final class Situation {
         if (context.leaving) {
             return context.replaced ? UNHEARD_RELEASE_LIMIT : LEAVING_RELEASE_LIMIT;
         }
-        return standsIn || neighbors.isAudible(next) ? Ownership.NEVER : UNHEARD_RELEASE_LIMIT;
+        return standsIn || isAudible(next) ? Ownership.NEVER : UNHEARD_RELEASE_LIMIT;
     }
 
     /** Returns whether the speaker may be about to reply on behalf of the owner. */
