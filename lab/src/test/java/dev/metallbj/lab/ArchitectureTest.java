@@ -43,7 +43,7 @@ class ArchitectureTest {
         "dev.metallbj.controller.status.render..",
         "dev.metallbj.controller.status.row..",
         "dev.metallbj.controller.status.snapshot..",
-        "dev.metallbj.speaker.packet..",
+        "dev.metallbj.speaker.layer2.packet..",
         "dev.metallbj.speaker.bgp.bfd..",
         "dev.metallbj.speaker.bgp.routes..",
         "dev.metallbj.speaker.bgp.state..",
@@ -51,9 +51,9 @@ class ArchitectureTest {
         "dev.metallbj.speaker.link.rtnetlink..",
         "dev.metallbj.speaker.datapath.judgement..",
         "dev.metallbj.speaker.gossip..",
-        "dev.metallbj.speaker.announce.decide..",
-        "dev.metallbj.speaker.inquiry..",
-        "dev.metallbj.speaker.standin..",
+        "dev.metallbj.speaker.layer2.ownership..",
+        "dev.metallbj.speaker.layer2.probe..",
+        "dev.metallbj.speaker.layer2.standin..",
         "dev.metallbj.speaker.memberlist.meta..",
     };
 
@@ -162,25 +162,25 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule announcementsGoOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
-            .layer("decide")
-            .definedBy("dev.metallbj.speaker.announce.decide..")
+            .layer("ownership")
+            .definedBy("dev.metallbj.speaker.layer2.ownership..")
             .layer("telemetry")
-            .definedBy("dev.metallbj.speaker.announce.telemetry..")
+            .definedBy("dev.metallbj.speaker.layer2.telemetry..")
             .layer("members")
-            .definedBy("dev.metallbj.speaker.announce.members..")
-            .layer("hold")
-            .definedBy("dev.metallbj.speaker.announce.hold..")
+            .definedBy("dev.metallbj.speaker.layer2.members..")
+            .layer("table")
+            .definedBy("dev.metallbj.speaker.layer2.table..")
             .layer("send")
-            .definedBy("dev.metallbj.speaker.announce.send..")
+            .definedBy("dev.metallbj.speaker.layer2.send..")
             .layer("listen")
-            .definedBy("dev.metallbj.speaker.announce.listen..")
+            .definedBy("dev.metallbj.speaker.layer2.listen..")
             .layer("loop")
-            .definedBy("dev.metallbj.speaker.announce")
+            .definedBy("dev.metallbj.speaker.layer2")
             .whereLayer("telemetry")
-            .mayOnlyBeAccessedByLayers("members", "hold", "send", "listen", "loop")
+            .mayOnlyBeAccessedByLayers("members", "table", "send", "listen", "loop")
             .whereLayer("members")
             .mayOnlyBeAccessedByLayers("send", "listen", "loop")
-            .whereLayer("hold")
+            .whereLayer("table")
             .mayOnlyBeAccessedByLayers("send", "listen", "loop")
             .whereLayer("send")
             .mayOnlyBeAccessedByLayers("listen", "loop")
@@ -192,7 +192,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyCaptureUsesPcap = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.metallbj.speaker.capture..", "dev.metallbj.lab..")
+            .resideOutsideOfPackages("dev.metallbj.speaker.layer2.capture..", "dev.metallbj.lab..")
             .should()
             .dependOnClassesThat(resideInAnyPackage("org.pcap4j.."));
 

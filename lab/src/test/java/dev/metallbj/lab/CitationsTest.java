@@ -39,7 +39,7 @@ class CitationsTest {
     private static final Pattern HEADING = Pattern.compile("([\\w/-]+\\.md), \"([^\"\\\\]+)\"");
 
     /** The pages that the build and the tests generate. */
-    private static final Set<String> GENERATED_PAGES = Set.of("contents.md", "page.md", "ADVISORIES.md");
+    private static final Set<String> GENERATED_PAGES = Set.of("contents.md", "page.md", "problems.md", "ADVISORIES.md");
 
     /** Matches citations of documents outside the repository. The test data directories are settings, so they pass. */
     private static final Pattern EXTERNAL_CITATION = Pattern.compile(

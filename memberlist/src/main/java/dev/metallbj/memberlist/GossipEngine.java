@@ -46,9 +46,9 @@ final class GossipEngine {
     private final Requests requests;
     private final AgentHost host;
     private final LoopClock clock;
-    private final StartRule startRule = new StartRule();
+    private final JoinTracker startRule = new JoinTracker();
     private final Confirmation confirmation = new Confirmation();
-    private final Arrival arrival = new Arrival();
+    private final ReceptionTracker arrival = new ReceptionTracker();
     private final Roster roster;
     private final Predicate<String> isLive;
     private final ProblemLog problems;

@@ -63,7 +63,7 @@ final class KeyProblems {
                 now,
                 () -> "too many members that are not known nodes have joined, so further unknown"
                         + " members are rejected (most recently \""
-                        + Conversation.printable(member)
+                        + StreamHandler.printable(member)
                         + "\"); "
                         + (hasKey ? "they have the gossip key" : "without a gossip key, any host can join"));
     }

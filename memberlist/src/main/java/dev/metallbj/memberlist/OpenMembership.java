@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist;
 
-import dev.metallbj.memberlist.PeerPaths.Acquaintance;
+import dev.metallbj.memberlist.BlockedPortDetector.Acquaintance;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.state.Input;
 import dev.metallbj.memberlist.state.Member;
@@ -51,10 +51,10 @@ final class OpenMembership implements AutoCloseable {
     private final Meter meter;
     private final ProblemLog problems;
     private final KeyProblems keyProblems;
-    private final PeerPaths paths;
-    private final StartRule startRule;
+    private final BlockedPortDetector paths;
+    private final JoinTracker startRule;
     private final Confirmation confirmation;
-    private final Arrival arrival;
+    private final ReceptionTracker arrival;
     private final Roster roster;
     private final RandomGenerator random;
     private final DatagramDecoder decoder;
@@ -78,9 +78,9 @@ final class OpenMembership implements AutoCloseable {
             Delegate delegate,
             Meter meter,
             ProblemLog problems,
-            StartRule startRule,
+            JoinTracker startRule,
             Confirmation confirmation,
-            Arrival arrival,
+            ReceptionTracker arrival,
             Roster roster) {}
 
     /**
@@ -96,7 +96,7 @@ final class OpenMembership implements AutoCloseable {
         this.meter = around.meter();
         this.problems = around.problems();
         this.keyProblems = new KeyProblems(problems, settings.encryption().key().isPresent());
-        this.paths = new PeerPaths(problems);
+        this.paths = new BlockedPortDetector(problems);
         this.startRule = around.startRule();
         this.confirmation = around.confirmation();
         this.arrival = around.arrival();
@@ -105,7 +105,7 @@ final class OpenMembership implements AutoCloseable {
         this.decoder = new DatagramDecoder(settings.encryption());
         this.handoff = new Handoff(settings.handoffQueueDepth());
         this.random = host.newRandom();
-        AgentHost.Ports ports = host.open(settings, meter, clock, new Conversation(this));
+        AgentHost.Ports ports = host.open(settings, meter, clock, new StreamHandler(this));
         this.udp = ports.packets();
         this.streams = ports.streams();
         this.membership = new Membership(

@@ -18,24 +18,24 @@ import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
-import dev.metallbj.speaker.announce.Announcer;
-import dev.metallbj.speaker.announce.AnnouncerLoop;
-import dev.metallbj.speaker.announce.Inbox;
-import dev.metallbj.speaker.announce.Settings;
-import dev.metallbj.speaker.announce.Startup;
-import dev.metallbj.speaker.announce.Surroundings;
-import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
-import dev.metallbj.speaker.announce.hold.Announcements;
-import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
-import dev.metallbj.speaker.announce.telemetry.WireMetrics;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
-import dev.metallbj.speaker.capture.CaptureMetrics;
-import dev.metallbj.speaker.capture.Captures;
-import dev.metallbj.speaker.capture.Wiring;
 import dev.metallbj.speaker.datapath.DataPathCheck;
 import dev.metallbj.speaker.gossip.Gossip;
 import dev.metallbj.speaker.kubernetes.ClusterCaches;
 import dev.metallbj.speaker.kubernetes.PodMembers;
+import dev.metallbj.speaker.layer2.Announcer;
+import dev.metallbj.speaker.layer2.AnnouncerDependencies;
+import dev.metallbj.speaker.layer2.AnnouncerLoop;
+import dev.metallbj.speaker.layer2.Inbox;
+import dev.metallbj.speaker.layer2.Settings;
+import dev.metallbj.speaker.layer2.Startup;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
+import dev.metallbj.speaker.layer2.capture.Captures;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.link.Carrier;
 import dev.metallbj.speaker.link.CarrierWatch;
 import dev.metallbj.speaker.link.ExcludeFile;
@@ -155,7 +155,7 @@ public final class Speaker {
         Neighbours neighbours = new Neighbours();
 
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
-        Captures captures = new Captures(new Wiring(
+        Captures captures = new Captures(new CaptureDependencies(
                 published::get,
                 inbox::offer,
                 new CaptureMetrics(metrics),
@@ -176,7 +176,7 @@ public final class Speaker {
                         flags.get(SpeakerFlags.ON_CONFLICT) == OnConflict.REFUSE,
                         flags.get(SpeakerFlags.STAND_IN),
                         RuleNegotiation.NEWEST),
-                new Surroundings(
+                new AnnouncerDependencies(
                         cluster,
                         gossip,
                         links::links,
@@ -189,7 +189,7 @@ public final class Speaker {
                         System::nanoTime,
                         System::currentTimeMillis),
                 announced,
-                new WireMetrics(metrics),
+                new OwnershipMetrics(metrics),
                 published,
                 System.nanoTime());
         AnnouncerLoop loop = new AnnouncerLoop(announcer, inbox, health.loop("announcer"), ready);

@@ -6,13 +6,13 @@ import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.report.NodeReport;
-import dev.metallbj.speaker.announce.Inbox;
 import dev.metallbj.speaker.kubernetes.ClusterCaches;
-import dev.metallbj.speaker.memberlist.AgentPorts;
+import dev.metallbj.speaker.layer2.Inbox;
+import dev.metallbj.speaker.memberlist.GossipCallbacks;
 import dev.metallbj.speaker.memberlist.GossipProblem;
+import dev.metallbj.speaker.memberlist.GossipProblemListener;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
 import dev.metallbj.speaker.memberlist.MemberlistMetrics;
-import dev.metallbj.speaker.memberlist.Problems;
 import dev.metallbj.speaker.memberlist.config.GossipSettings;
 import dev.metallbj.speaker.report.Source;
 import dev.metallbj.speaker.report.SpeakerReports;
@@ -82,7 +82,7 @@ final class SpeakerGossip {
                 bindAddress,
                 flags.get(SpeakerFlags.ML_BIND_PORT),
                 settings,
-                new AgentPorts(
+                new GossipCallbacks(
                         cluster::speakerPods,
                         cluster::nodeNames,
                         cluster::isNodeUp,
@@ -90,7 +90,7 @@ final class SpeakerGossip {
                         health.loop("gossip")::turned,
                         inbox::testified,
                         gossipMetrics,
-                        new Problems() {
+                        new GossipProblemListener() {
                             @Override
                             public void report(GossipProblem problem, String message) {
                                 cluster.warnOwnPod(problem.reason(), message);

@@ -4,7 +4,7 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.AnswerReport;
 import dev.metallbj.lab.probe.Outage;
 import dev.metallbj.lab.probe.UdpReport;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

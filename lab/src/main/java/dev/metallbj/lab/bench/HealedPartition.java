@@ -5,7 +5,7 @@ import dev.metallbj.lab.probe.AnswerProbe;
 import dev.metallbj.lab.probe.AnswerReport;
 import dev.metallbj.lab.probe.Tenure;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.probe.Frame;
 import dev.metallbj.lab.probe.Wire;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.metallbj.lab.probe.Frame;
 import dev.metallbj.lab.probe.GratuitousArp;
 import dev.metallbj.lab.probe.Wire;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.ArpView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.network.Port;
 import dev.metallbj.lab.node.Node;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 
 /**

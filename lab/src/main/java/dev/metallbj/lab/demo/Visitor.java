@@ -5,7 +5,7 @@ import dev.metallbj.lab.network.Port;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.ArpAnswer;
 import dev.metallbj.lab.probe.Client;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -14,13 +14,13 @@ import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.memberlist.AgentPorts;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.memberlist.GossipCallbacks;
 import dev.metallbj.speaker.memberlist.GossipProblem;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
 import dev.metallbj.speaker.memberlist.MemberlistMetrics;
 import dev.metallbj.speaker.memberlist.config.GossipSettings;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
-import dev.metallbj.speaker.packet.MacAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +69,7 @@ public final class GossipMember implements AutoCloseable {
                 true,
                 AgentSettings.HANDOFF_QUEUE_DEPTH,
                 AgentSettings.QUEUE_CHECK_INTERVAL);
-        AgentPorts ports = new AgentPorts(
+        GossipCallbacks ports = new GossipCallbacks(
                 peers, () -> {}, () -> {}, new MemberlistMetrics(metrics), (problem, message) -> problems.add(problem));
         this.gossip = new MemberlistGossip(node, address, PORT, settings, ports);
         gossip.describe(meta);

@@ -1,6 +1,6 @@
 package dev.metallbj.lab.probe;
 
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 
 /**

@@ -2,9 +2,9 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.speaker.packet.ArpPacket;
-import dev.metallbj.speaker.packet.ArpView;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.speaker.layer2.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.sql.Timestamp;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -2,8 +2,8 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.run.Notified;
-import dev.metallbj.speaker.packet.ArpPacket;
-import dev.metallbj.speaker.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.speaker.layer2.packet.ArpView;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.metallbj.lab.probe;
 
-import dev.metallbj.speaker.packet.ArpPacket;
-import dev.metallbj.speaker.packet.EthernetFrame;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.HexFormat;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package dev.metallbj.lab.probe;
 import dev.metallbj.memberlist.wire.DatagramDecoder;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.Message;
-import dev.metallbj.speaker.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import java.util.List;
 
 /** Decodes the speakers' UDP gossip from captured frames. Use from one thread. */

@@ -10,7 +10,7 @@ import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.log.LogLevel;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.memberlist.AgentPorts;
+import dev.metallbj.speaker.memberlist.GossipCallbacks;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
 import dev.metallbj.speaker.memberlist.MemberlistMetrics;
 import dev.metallbj.speaker.memberlist.config.GossipSettings;
@@ -57,7 +57,7 @@ public final class SmallSpeaker {
                         true,
                         AgentSettings.HANDOFF_QUEUE_DEPTH,
                         Duration.ofMillis(100)),
-                new AgentPorts(
+                new GossipCallbacks(
                         () -> pods,
                         () -> nodes,
                         _ -> false,

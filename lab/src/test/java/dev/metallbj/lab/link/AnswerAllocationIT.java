@@ -15,13 +15,13 @@ import dev.metallbj.lab.probe.Questioner;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.runtime.metrics.Counter;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.announce.hold.Announcement;
-import dev.metallbj.speaker.announce.hold.Announcements;
-import dev.metallbj.speaker.announce.telemetry.AddressCounters;
-import dev.metallbj.speaker.capture.CaptureMetrics;
-import dev.metallbj.speaker.capture.Captures;
-import dev.metallbj.speaker.capture.Wiring;
-import dev.metallbj.speaker.gossip.Stops;
+import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
+import dev.metallbj.speaker.layer2.capture.Captures;
+import dev.metallbj.speaker.layer2.table.Announcement;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import dev.metallbj.speaker.link.InterfaceExcludes;
 import dev.metallbj.speaker.link.LinkMonitor;
 import java.lang.management.ManagementFactory;
@@ -63,13 +63,13 @@ class AnswerAllocationIT {
         Metrics metrics = new Metrics();
         Announcements announced = Announcements.of(List.of(announced(metrics, IPV4), announced(metrics, IPV6)), 0);
         monitor = new LinkMonitor(InterfaceExcludes.defaults(), () -> {});
-        captures = new Captures(new Wiring(
+        captures = new Captures(new CaptureDependencies(
                 () -> announced,
                 _ -> true,
                 new CaptureMetrics(metrics),
                 () -> {},
                 System::nanoTime,
-                Stops.NONE,
+                PauseDetector.NONE,
                 () -> Long.MAX_VALUE));
         node.namespace().call(() -> {
             monitor.start();

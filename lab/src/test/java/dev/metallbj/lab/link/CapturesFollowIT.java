@@ -8,11 +8,11 @@ import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.announce.hold.Announcements;
-import dev.metallbj.speaker.capture.CaptureMetrics;
-import dev.metallbj.speaker.capture.Captures;
-import dev.metallbj.speaker.capture.Wiring;
-import dev.metallbj.speaker.gossip.Stops;
+import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
+import dev.metallbj.speaker.layer2.capture.Captures;
+import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.link.InterfaceExcludes;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.LinkMonitor;
@@ -52,7 +52,7 @@ class CapturesFollowIT {
                 inside, () -> "" + working + " of " + monitor.links().all());
         Announcements nothing = Announcements.none(System.nanoTime());
         monitor = new LinkMonitor(InterfaceExcludes.defaults(), CapturesFollowIT::wake);
-        captures = new Captures(new Wiring(
+        captures = new Captures(new CaptureDependencies(
                 () -> nothing,
                 _ -> true,
                 new CaptureMetrics(new Metrics()),
@@ -61,7 +61,7 @@ class CapturesFollowIT {
                     wake();
                 },
                 System::nanoTime,
-                Stops.NONE,
+                PauseDetector.NONE,
                 () -> Long.MAX_VALUE));
         loop = inside.call(() -> {
             monitor.start();

@@ -17,7 +17,7 @@ import dev.metallbj.lab.probe.Reflector;
 import dev.metallbj.lab.probe.Wire;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

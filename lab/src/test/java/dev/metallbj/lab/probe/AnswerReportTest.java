@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.lab.probe.AnswerReport.Answer;
 import dev.metallbj.lab.probe.AnswerReport.Question;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

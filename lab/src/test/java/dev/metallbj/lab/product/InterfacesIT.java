@@ -15,7 +15,7 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

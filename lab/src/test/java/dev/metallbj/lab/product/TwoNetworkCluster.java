@@ -16,7 +16,7 @@ import dev.metallbj.lab.probe.Client;
 import dev.metallbj.lab.probe.Survey;
 import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.program.Program;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

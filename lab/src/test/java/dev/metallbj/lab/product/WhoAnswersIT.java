@@ -10,7 +10,7 @@ import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.probe.AnswerProbe;
 import dev.metallbj.lab.probe.AnswerReport;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import io.fabric8.kubernetes.api.model.NodeAddressBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.time.Duration;

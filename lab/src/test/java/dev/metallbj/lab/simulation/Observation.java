@@ -9,7 +9,7 @@ import dev.metallbj.lab.simulation.cluster.SpeakerProcess;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.network.Traffic;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.network.Client;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -37,12 +37,12 @@ public final class Membership {
     private final Outbox outbox;
     private final Awareness awareness;
     private final OwnEntry self;
-    private final NewsRules rules;
+    private final MembershipUpdateRules rules;
     private final Prober prober;
     private final SuspectWatch watch;
-    private final Relays relays;
+    private final IndirectPingRelay relays;
     private final Gossip gossip;
-    private final Exchanges exchanges;
+    private final PushPullScheduler exchanges;
     private boolean leaveReported;
     private long longStopEndedAt = Node.NEVER;
     /** True after a long pause, until the input that arrived meanwhile has been handled. */
@@ -77,12 +77,12 @@ public final class Membership {
         this.outbox = new Outbox(queue, strangersQueue, nodes, parameters.udpBufferSize() - packetOverhead);
         this.awareness = new Awareness(parameters.awarenessMaxMultiplier());
         this.self = new OwnEntry(self, nodes, outbox, awareness, now);
-        this.rules = new NewsRules(nodes, this.self, profiles, outbox, listing);
+        this.rules = new MembershipUpdateRules(nodes, this.self, profiles, outbox, listing);
         this.prober = new Prober(nodes, this.self, rules, profiles, awareness, outbox, sequence, random, now);
         this.watch = new SuspectWatch(nodes, this.self, profiles, prober);
-        this.relays = new Relays(nodes, this.self, profiles, outbox, sequence);
+        this.relays = new IndirectPingRelay(nodes, this.self, profiles, outbox, sequence);
         this.gossip = new Gossip(nodes, outbox, parameters, random, now);
-        this.exchanges = new Exchanges(nodes, this.self, rules, outbox, parameters, random, now);
+        this.exchanges = new PushPullScheduler(nodes, this.self, rules, outbox, parameters, random, now);
         this.steppedAt = now;
     }
 
@@ -338,7 +338,7 @@ public final class Membership {
         return nodes;
     }
 
-    NewsRules rules() {
+    MembershipUpdateRules rules() {
         return rules;
     }
 

@@ -29,16 +29,16 @@ final class NodeTable {
     private final String selfName;
     private final Listing listing;
     private final Map<String, Node> nodes = new HashMap<>();
-    private final Circle members;
-    private final Circle strangers;
+    private final ProbeGroup members;
+    private final ProbeGroup strangers;
     private final Suspects suspects = new Suspects();
     private long revision;
 
     NodeTable(String selfName, Listing listing, RandomGenerator random) {
         this.selfName = selfName;
         this.listing = listing;
-        this.members = new Circle(random, MAX_UNLISTED);
-        this.strangers = new Circle(random, MAX_STRANGERS);
+        this.members = new ProbeGroup(random, MAX_UNLISTED);
+        this.strangers = new ProbeGroup(random, MAX_STRANGERS);
     }
 
     @Nullable
@@ -53,7 +53,7 @@ final class NodeTable {
         }
         Node node = nodes.get(name);
         int more = node == null
-                ? Circle.bytes(name, meta)
+                ? ProbeGroup.bytes(name, meta)
                 : meta.length() - node.meta().length();
         return more <= 0 || (isStranger(name) ? strangers : members).hasRoomFor(more);
     }
@@ -69,7 +69,7 @@ final class NodeTable {
         changed();
     }
 
-    private Circle circle(Node node) {
+    private ProbeGroup circle(Node node) {
         return node.isStranger() ? strangers : members;
     }
 
@@ -92,7 +92,7 @@ final class NodeTable {
     void partStrangers(Versions versions) {
         Predicate<Node> fits = node -> VersionCheck.fit(node.versions(), versions);
         for (Node node : members.remove(node -> !isSelf(node) && (listing.excludes(node.name()) || !fits.test(node)))) {
-            boolean hasRoom = strangers.hasRoomFor(Circle.bytes(node.name(), node.meta()));
+            boolean hasRoom = strangers.hasRoomFor(ProbeGroup.bytes(node.name(), node.meta()));
             if (hasRoom && !node.isGone() && fits.test(node)) {
                 place(node, true);
             } else {
@@ -200,7 +200,7 @@ final class NodeTable {
         return next(strangers, now - keepGone, condition);
     }
 
-    private @Nullable Node next(Circle circle, long forgetBefore, Predicate<Node> condition) {
+    private @Nullable Node next(ProbeGroup circle, long forgetBefore, Predicate<Node> condition) {
         ProbeRing ring = circle.ring();
         for (int asked = 0; asked <= circle.size(); asked++) {
             if (ring.isAtEnd()) {
@@ -233,7 +233,7 @@ final class NodeTable {
         return false;
     }
 
-    private void forgetGone(Circle circle, long before) {
+    private void forgetGone(ProbeGroup circle, long before) {
         circle.remove(node -> node.isGone() && node.since() < before && !isSelf(node))
                 .forEach(this::forget);
     }

@@ -39,7 +39,7 @@ final class Prober {
 
     private final NodeTable nodes;
     private final OwnEntry self;
-    private final NewsRules rules;
+    private final MembershipUpdateRules rules;
     private final Profiles profiles;
     private final Awareness awareness;
     private final Outbox outbox;
@@ -56,7 +56,7 @@ final class Prober {
     Prober(
             NodeTable nodes,
             OwnEntry self,
-            NewsRules rules,
+            MembershipUpdateRules rules,
             Profiles profiles,
             Awareness awareness,
             Outbox outbox,

@@ -1,12 +1,12 @@
 package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
-import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
-import dev.metallbj.speaker.announce.telemetry.ServiceLines;
 import dev.metallbj.speaker.bgp.routes.RouteDecision;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
+import dev.metallbj.speaker.layer2.telemetry.ServiceLines;
 import dev.metallbj.speaker.report.BgpStatuses;
 import java.util.ArrayDeque;
 import java.util.HashSet;

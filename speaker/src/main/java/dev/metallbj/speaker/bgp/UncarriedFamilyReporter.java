@@ -4,7 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
-import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
+import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.report.Source;
 import dev.metallbj.speaker.report.SpeakerReports;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.gossip;
 
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
-import dev.metallbj.speaker.packet.MacAddress;
 import java.util.Set;
 
 /**
@@ -13,7 +13,7 @@ public interface Gossip {
     Group group();
 
     /** Returns the pause detector, to which both the gossip loop and the announcer report. Always the same object. */
-    Stops stops();
+    PauseDetector stops();
 
     /**
      * Opens the port and joins the group, once the caches are synced and the captures are open (behaviour 6.5). Until
@@ -52,8 +52,8 @@ public interface Gossip {
         }
 
         @Override
-        public Stops stops() {
-            return Stops.NONE;
+        public PauseDetector stops() {
+            return PauseDetector.NONE;
         }
 
         @Override

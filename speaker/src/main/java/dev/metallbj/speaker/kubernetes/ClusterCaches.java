@@ -18,12 +18,12 @@ import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.ClientMetrics;
-import dev.metallbj.speaker.announce.Inbox;
-import dev.metallbj.speaker.announce.decide.ClusterView;
-import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
-import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
-import dev.metallbj.speaker.announce.telemetry.ServiceEvents;
 import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.layer2.Inbox;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
+import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private final Optional<ObjectCache<Pod>> speakerPodCache;
     private final ObjectCache<Service> services;
     private final ServiceRevisions revisions = new ServiceRevisions();
-    private final ConfigKeeper config;
+    private final LastValidConfig config;
     private volatile Optional<PodMembers> members = Optional.empty();
     private volatile Optional<ClusterFollower> follower = Optional.empty();
     private volatile Optional<ObjectCache<Pod>> ownPodCache = Optional.empty();
@@ -101,7 +101,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
                 Selection.in(scope.namespace(), IPAddressPool.class), counted(metrics, this::configChanged));
         ObjectCache<L2Advertisement> advertisements = informers.add(
                 Selection.in(scope.namespace(), L2Advertisement.class), counted(metrics, this::configChanged));
-        this.config = new ConfigKeeper(pools, advertisements, metrics, meaning -> {
+        this.config = new LastValidConfig(pools, advertisements, metrics, meaning -> {
             configListener.accept(meaning);
             follower.ifPresent(ClusterFollower::clusterChanged);
         });

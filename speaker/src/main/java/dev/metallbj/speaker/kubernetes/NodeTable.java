@@ -33,7 +33,7 @@ final class NodeTable {
         this.onChange = onChange;
     }
 
-    /** As {@link dev.metallbj.speaker.announce.decide.ClusterView#hasBeenReady}. */
+    /** As {@link dev.metallbj.speaker.layer2.ownership.ClusterView#hasBeenReady}. */
     boolean hasBeenReady() {
         return hasBeenReady;
     }

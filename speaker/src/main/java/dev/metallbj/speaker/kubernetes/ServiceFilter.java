@@ -7,7 +7,7 @@ import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceSpec;
-import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

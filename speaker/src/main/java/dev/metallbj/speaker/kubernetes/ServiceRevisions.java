@@ -3,7 +3,7 @@ package dev.metallbj.speaker.kubernetes;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /**

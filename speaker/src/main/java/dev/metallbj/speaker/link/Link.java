@@ -3,7 +3,7 @@ package dev.metallbj.speaker.link;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,10 +1,10 @@
 package dev.metallbj.speaker.link;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessageDecoder;
 import dev.metallbj.speaker.link.rtnetlink.RouteRequest;
-import dev.metallbj.speaker.packet.MacAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -18,13 +18,13 @@ import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.gossip.Stops;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.memberlist.config.GossipSettings;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import dev.metallbj.speaker.memberlist.meta.MemberMetaCodec;
-import dev.metallbj.speaker.memberlist.meta.Testimony;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.memberlist.meta.SpoofCheckAck;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,9 +43,9 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
     private final IpAddress bindAddress;
-    private final AgentPorts ports;
+    private final GossipCallbacks ports;
     private final LongSupplier nanoTime;
-    private final Stops stops;
+    private final PauseDetector stops;
     private final MemberlistAgent agent;
     private volatile Seen seen;
     private volatile Optional<MemberMeta> own = Optional.empty();
@@ -61,7 +61,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
      * @param bindAddress the address to listen on and to advertise
      * @param port the UDP and TCP port
      */
-    public MemberlistGossip(String node, IpAddress bindAddress, int port, GossipSettings settings, AgentPorts ports) {
+    public MemberlistGossip(
+            String node, IpAddress bindAddress, int port, GossipSettings settings, GossipCallbacks ports) {
         this(node, bindAddress, port, settings, ports, MemberlistAgent::new, System::nanoTime);
     }
 
@@ -75,11 +76,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
             IpAddress bindAddress,
             int port,
             GossipSettings settings,
-            AgentPorts ports,
+            GossipCallbacks ports,
             BiFunction<AgentSettings, Delegate, MemberlistAgent> agentFactory,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.stops = new Stops(nanoTime.getAsLong());
+        this.stops = new PauseDetector(nanoTime.getAsLong());
         this.bindAddress = bindAddress;
         this.ports = ports;
         this.agent = agentFactory.apply(
@@ -186,7 +187,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     @Override
-    public Stops stops() {
+    public PauseDetector stops() {
         return stops;
     }
 
@@ -204,7 +205,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     @Override
     public void testify(String node, MacAddress station) {
-        agent.tell(node, new Testimony(station).encode());
+        agent.tell(node, new SpoofCheckAck(station).encode());
     }
 
     @Override
@@ -268,7 +269,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void changed() {
             Group group = group();
-            stops.countAbove(group.hasLive() ? group.fenceNanos() : Stops.HARMLESS);
+            stops.countAbove(group.hasLive() ? group.fenceNanos() : PauseDetector.HARMLESS);
             ports.onChange().run();
             notifyObserver();
         }
@@ -285,7 +286,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void told(Bytes content) {
-            Testimony.decode(content).ifPresent(said -> ports.testimonies().accept(said.station()));
+            SpoofCheckAck.decode(content).ifPresent(said -> ports.testimonies().accept(said.station()));
         }
 
         @Override

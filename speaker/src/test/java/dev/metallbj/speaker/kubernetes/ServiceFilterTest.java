@@ -12,7 +12,7 @@ import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.speaker.announce.decide.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.speaker.announce.decide.ClusterView.Revisions;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
 import java.util.Optional;

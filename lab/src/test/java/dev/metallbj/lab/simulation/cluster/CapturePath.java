@@ -6,17 +6,17 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.lab.simulation.network.Frame;
 import dev.metallbj.lab.simulation.network.Port;
-import dev.metallbj.speaker.announce.hold.Announcement;
-import dev.metallbj.speaker.announce.send.OpenLinks;
-import dev.metallbj.speaker.capture.FrameAnswerer;
-import dev.metallbj.speaker.capture.Wiring;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.FrameHandler;
+import dev.metallbj.speaker.layer2.packet.ArpResponder;
+import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.NdpResponder;
+import dev.metallbj.speaker.layer2.packet.Responder;
+import dev.metallbj.speaker.layer2.send.OpenLinks;
+import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.Links;
-import dev.metallbj.speaker.packet.ArpResponder;
-import dev.metallbj.speaker.packet.EthernetFrame;
-import dev.metallbj.speaker.packet.MacAddress;
-import dev.metallbj.speaker.packet.NdpResponder;
-import dev.metallbj.speaker.packet.Responder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -28,19 +28,19 @@ import java.util.TreeMap;
 
 /**
  * Replaces libpcap: it applies the kernel filters of {@code ArpFilter} and {@code NdpFilter}, and passes frames to the
- * production {@link FrameAnswerer}.
+ * production {@link FrameHandler}.
  */
 final class CapturePath implements OpenLinks {
-    private record Capture(Link link, FrameAnswerer answerer) {}
+    private record Capture(Link link, FrameHandler answerer) {}
 
     private final Node node;
-    private final Wiring wiring;
+    private final CaptureDependencies wiring;
     private final Map<IpFamily, SortedMap<Integer, Capture>> captures = new EnumMap<>(IpFamily.class);
     private final Map<MacAddress, List<Announcement>> groups = new HashMap<>();
 
     private List<IpRange> watched = List.of();
 
-    CapturePath(Node node, Wiring wiring) {
+    CapturePath(Node node, CaptureDependencies wiring) {
         this.node = node;
         this.wiring = wiring;
     }
@@ -64,7 +64,7 @@ final class CapturePath implements OpenLinks {
                 ? new ArpResponder(link.name(), link.mac())
                 : new NdpResponder(link.name(), link.mac(), link.linkLocal().orElseThrow());
         return new Capture(
-                link, new FrameAnswerer(responder, wiring, (frame, length) -> send(link.index(), frame, length)));
+                link, new FrameHandler(responder, wiring, (frame, length) -> send(link.index(), frame, length)));
     }
 
     @Override

@@ -11,22 +11,22 @@ import dev.metallbj.memberlist.VirtualAgent;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.announce.Announcer;
-import dev.metallbj.speaker.announce.Inbox;
-import dev.metallbj.speaker.announce.Settings;
-import dev.metallbj.speaker.announce.Surroundings;
-import dev.metallbj.speaker.announce.hold.Announcements;
-import dev.metallbj.speaker.announce.telemetry.AnnounceMetrics;
-import dev.metallbj.speaker.announce.telemetry.WireMetrics;
-import dev.metallbj.speaker.capture.CaptureMetrics;
-import dev.metallbj.speaker.capture.Wiring;
-import dev.metallbj.speaker.memberlist.AgentPorts;
+import dev.metallbj.speaker.layer2.Announcer;
+import dev.metallbj.speaker.layer2.AnnouncerDependencies;
+import dev.metallbj.speaker.layer2.Inbox;
+import dev.metallbj.speaker.layer2.Settings;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.memberlist.GossipCallbacks;
 import dev.metallbj.speaker.memberlist.MemberlistGossip;
 import dev.metallbj.speaker.memberlist.MemberlistMetrics;
 import dev.metallbj.speaker.memberlist.config.GossipSettings;
-import dev.metallbj.speaker.packet.AnnouncedAddresses;
-import dev.metallbj.speaker.packet.Claim;
-import dev.metallbj.speaker.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -93,7 +93,7 @@ public final class SpeakerProcess {
                 scheduler::now);
         captures = new CapturePath(
                 node,
-                new Wiring(
+                new CaptureDependencies(
                         published::get,
                         this::offer,
                         new CaptureMetrics(metrics),
@@ -106,7 +106,7 @@ public final class SpeakerProcess {
         announcer = new Announcer(
                 new Settings(
                         node.name(), Optional.of(node.address()), false, Duration.ZERO, false, standIn, newestRules),
-                new Surroundings(
+                new AnnouncerDependencies(
                         cache,
                         gossip,
                         node::links,
@@ -119,15 +119,15 @@ public final class SpeakerProcess {
                         scheduler::now,
                         scheduler::wallMillis),
                 new AnnounceMetrics(metrics, node.name()),
-                new WireMetrics(metrics),
+                new OwnershipMetrics(metrics),
                 published,
                 scheduler.now());
         gossip.start();
         wake();
     }
 
-    private AgentPorts agentPorts(Metrics metrics) {
-        return new AgentPorts(
+    private GossipCallbacks agentPorts(Metrics metrics) {
+        return new GossipCallbacks(
                 cache::speakerPods,
                 () -> cache.state().nodes().keySet(),
                 cache::isReady,

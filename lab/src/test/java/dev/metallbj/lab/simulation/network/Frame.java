@@ -2,10 +2,10 @@ package dev.metallbj.lab.simulation.network;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.packet.ArpPacket;
-import dev.metallbj.speaker.packet.ArpView;
-import dev.metallbj.speaker.packet.MacAddress;
-import dev.metallbj.speaker.packet.NdpPacket;
+import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.speaker.layer2.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.NdpPacket;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package dev.metallbj.lab.simulation.network;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.link.rtnetlink;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.Optional;
 
 /** A decoded rtnetlink message from the kernel. */

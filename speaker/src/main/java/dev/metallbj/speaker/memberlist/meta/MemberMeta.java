@@ -3,7 +3,7 @@ package dev.metallbj.speaker.memberlist.meta;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.speaker.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

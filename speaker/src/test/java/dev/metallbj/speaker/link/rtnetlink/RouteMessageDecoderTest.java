@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.Acknowledgement;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.AddressState;
@@ -18,7 +19,6 @@ import dev.metallbj.speaker.link.rtnetlink.RouteMessage.EndOfDump;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkRemoved;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.LinkState;
 import dev.metallbj.speaker.link.rtnetlink.RouteMessage.Neighbour;
-import dev.metallbj.speaker.packet.MacAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;

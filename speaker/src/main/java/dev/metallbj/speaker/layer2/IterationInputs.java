@@ -1,0 +1,29 @@
+package dev.metallbj.speaker.layer2;
+
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
+import dev.metallbj.speaker.link.Links;
+
+/**
+ * The inputs of one announcer iteration. They are read once, so that all steps see the same state. Immutable.
+ *
+ * @param now the start of the iteration, in monotonic nanoseconds
+ * @param group the speakers, according to gossip
+ * @param mayTakeOver whether this speaker may take over IPs; it keeps those that it has either way
+ * @param links all interfaces of this node
+ * @param open the interfaces on which the speaker can reply
+ * @param closedInterface an interface on which it must not reply even if it is up; empty if there is none
+ * @param retryAt when to retry an interface that could not be opened
+ */
+record IterationInputs(
+        long now,
+        Group group,
+        boolean mayTakeOver,
+        Links links,
+        OpenInterfaces open,
+        String closedInterface,
+        long retryAt) {
+    /** The value before the first iteration. */
+    static final IterationInputs NOTHING =
+            new IterationInputs(0, Group.OFF, false, Links.NONE, OpenInterfaces.NONE, "", 0);
+}

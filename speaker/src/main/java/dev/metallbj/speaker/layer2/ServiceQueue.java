@@ -1,0 +1,73 @@
+package dev.metallbj.speaker.layer2;
+
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A FIFO queue, without duplicates, of the Services to evaluate. Owned by the announcer's loop thread. */
+final class ServiceQueue {
+    /** Limits the evaluations per iteration, so that frames do not wait for all of 10,000 Services. */
+    private static final int PER_TURN = 256;
+
+    /**
+     * Urgent batches are smaller, so that with a 100m CPU limit the first IPs recover before the last are evaluated.
+     */
+    private static final int URGENT_PER_TURN = 32;
+
+    private final Set<String> urgent = new LinkedHashSet<>();
+    private final Set<String> others = new LinkedHashSet<>();
+    private boolean all;
+
+    void add(String service) {
+        others.add(service);
+    }
+
+    void addAll(Collection<String> services) {
+        others.addAll(services);
+    }
+
+    /** Queues a Service ahead of the rest, because its owner is gone and clients are waiting. */
+    void addUrgent(String service) {
+        urgent.add(service);
+    }
+
+    /** Queues all Services. */
+    void addEvery() {
+        all = true;
+    }
+
+    /** Returns whether to list all Services now. Listing thousands is slow, so the urgent ones are evaluated first. */
+    boolean takeEvery() {
+        boolean taken = all && urgent.isEmpty();
+        all &= !taken;
+        return taken;
+    }
+
+    /** Passes one iteration's batch to the reader, which may queue more Services. */
+    void take(Consumer<String> reader) {
+        Set<String> due = urgent.isEmpty() ? others : urgent;
+        int limit = urgent.isEmpty() ? PER_TURN : URGENT_PER_TURN;
+        for (int i = 0; i < limit && !due.isEmpty(); i++) {
+            Iterator<String> first = due.iterator();
+            String service = first.next();
+            first.remove();
+            reader.accept(service);
+        }
+    }
+
+    boolean hasUrgent() {
+        return !urgent.isEmpty();
+    }
+
+    boolean isEmpty() {
+        return urgent.isEmpty() && others.isEmpty() && !all;
+    }
+
+    /** Describes the queue's length. */
+    @Override
+    public String toString() {
+        return all ? "all" : String.valueOf(others.size() + urgent.size());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.metallbj.speaker.layer2;
+
+import dev.metallbj.runtime.http.Health;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the {@link WarmUp} after a speaker's first announcements, and controls readiness. A rolling update stops the
+ * next speaker as soon as this one is ready, and this one must then stand in for it. A throttled speaker cannot do that
+ * for several seconds, so it becomes ready only after its startup work (behaviour 8.2). Used by the main thread.
+ */
+public final class Startup {
+    /** Under a CPU limit, reporting the initial announcements takes several seconds. */
+    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(8);
+
+    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(500);
+
+    /** A speaker that is always throttled must not block a rolling update. */
+    private static final Duration MAX_READINESS_DELAY = Duration.ofSeconds(15);
+
+    private final Health.Condition done;
+
+    /** Keeps the speaker unready until {@link #finish} marks it ready. */
+    public Startup(Health health) {
+        done = health.condition("start", "not finished");
+    }
+
+    /**
+     * Blocks until the warm-up is over.
+     *
+     * @param mayStandIn whether other speakers may need a stand-in; called once the announcer is ready
+     */
+    public void finish(AnnouncerLoop loop, BooleanSupplier mayStandIn) throws InterruptedException {
+        ThrottlingDetector throttling = new ThrottlingDetector(System.nanoTime());
+        while (!loop.awaitReady(ThrottlingDetector.INTERVAL)) {
+            throttling.look(System.nanoTime());
+        }
+        if (throttling.look(System.nanoTime()) && mayStandIn.getAsBoolean()) {
+            done.fails("announcing, but startup is still throttled by the CPU limit");
+            long end = System.nanoTime() + MAX_READINESS_DELAY.toNanos();
+            WarmUp.run(() -> awaitSpareCpu(throttling, end));
+            done.holds();
+        } else {
+            done.holds();
+            Thread.sleep(WARM_UP_DELAY);
+            WarmUp.run(() -> Thread.sleep(WARM_UP_PAUSE));
+        }
+    }
+
+    private static void awaitSpareCpu(ThrottlingDetector throttling, long end) throws InterruptedException {
+        do {
+            Thread.sleep(ThrottlingDetector.INTERVAL);
+        } while (throttling.look(System.nanoTime()) && System.nanoTime() - end < 0);
+    }
+}

@@ -1,0 +1,288 @@
+package dev.metallbj.speaker.layer2;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
+import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.config.Pool;
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.election.RuleSet;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.election.ServiceView.TrafficPolicy;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.gossip.Gossip;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Peer;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.layer2.listen.CaptureFilter;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
+import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.send.OpenLinks;
+import dev.metallbj.speaker.layer2.table.AddressTable.Change;
+import dev.metallbj.speaker.layer2.table.Announcement;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.layer2.table.Announcements.Validity;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
+import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
+import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Warms up the JVM by simulating a failover after startup, without side effects. Otherwise, with a 100m CPU limit, the
+ * first real failover would take a second longer than later ones.
+ */
+final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
+    private static final String NODE = "warm-up-1";
+    private static final String OTHER = "warm-up-2";
+    private static final int SERVICES = 48;
+    private static final int ROUNDS = 8;
+    private static final long ROUND_NANOS = 5_000_000_000L;
+    private static final long QUESTION_NANOS = 50_000_000L;
+    private static final int QUESTIONS = 4;
+    private static final Cidr NETWORK = Cidr.containing(IpAddress.parse("198.51.100.0"), 24);
+    private static final IpAddress OTHERS_ADDRESS = IpAddress.parse("198.51.100.254");
+    private static final MacAddress OTHERS_MAC = MacAddress.parse("02:00:00:00:00:02");
+
+    /** The simulation covers a stand-in first, and then a takeover. */
+    private static final Duration STAND_IN = Duration.ofSeconds(1);
+
+    private static final MemberMeta META = new MemberMeta(
+            RuleNegotiation.NEWEST,
+            RuleNegotiation.NEWEST,
+            false,
+            List.of(new MemberMeta.Interface(
+                    "warm-up0",
+                    OTHERS_MAC,
+                    Optional.of(new MemberMeta.Reach(
+                            Set.of(IpFamily.IPV4),
+                            List.of(NetworkDigest.containing(NETWORK.base(), NETWORK.prefixLength())))))),
+            false);
+    private static final int IFF_UP_BROADCAST = 0x3;
+    private static final Link LINK = new Link(
+            1,
+            "warm-up0",
+            MacAddress.parse("02:00:00:00:00:01"),
+            IFF_UP_BROADCAST,
+            true,
+            false,
+            true,
+            Optional.empty(),
+            Set.of(NETWORK));
+
+    private static final OpenInterfaces OPEN = new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK)));
+
+    private final Config config = madeUpConfig();
+    private final AnnouncerStages stages = AnnouncerStages.of(
+            new Settings(NODE, Optional.empty(), false, Duration.ZERO, false, STAND_IN, RuleNegotiation.NEWEST),
+            this,
+            Gossip.OFF,
+            this,
+            Map::of,
+            new AnnouncementLog(NODE, this),
+            new AnnounceMetrics(new Metrics(), NODE),
+            new OwnershipMetrics(new Metrics()),
+            0);
+
+    private WarmUp() {}
+
+    /** Blocks for a while. */
+    interface Pause {
+        void take() throws InterruptedException;
+    }
+
+    /**
+     * Runs the warm-up, which takes about 200 ms of CPU time. It shares no state and may run on any thread.
+     *
+     * @param pause called between steps, so that the warm-up leaves CPU quota for real work
+     */
+    static void run(Pause pause) throws InterruptedException {
+        new WarmUp().play(pause);
+    }
+
+    private void play(Pause pause) throws InterruptedException {
+        stages.sender().followLinks(0);
+        for (int round = 0; round < ROUNDS; round++) {
+            turn(Status.ALIVE, round * 2L * ROUND_NANOS);
+            pause.take();
+            suspect(round * 2L * ROUND_NANOS + ROUND_NANOS / 2);
+            turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS);
+            turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS + STAND_IN.toNanos());
+            pause.take();
+        }
+    }
+
+    private void turn(Status other, long now) {
+        Peer peer = new Peer(other, Optional.of(META), now, now);
+        Group group = new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE);
+        Members members = Members.of(group.live()).with(NODE);
+        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.SET_4), group);
+        stages.macs().follow(group);
+        stages.planner().follow(group, OPEN, true, now);
+        if (other == Status.ALIVE) {
+            for (int i = 0; i < SERVICES; i++) {
+                IpAddress ip = IpAddress.parse("198.51.100." + i);
+                stages.listener()
+                        .hear(new Claim(ip, OTHERS_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
+            }
+        }
+        stages.listener().conclude(now);
+        for (int i = 0; i < SERVICES; i++) {
+            stages.services().reconcile("warm-up/" + i, now, _ -> {});
+        }
+        long later = now + ROUND_NANOS / 2;
+        stages.planner().tick(later, _ -> {});
+        stages.services().tick(later);
+        List<Change> changes = stages.table().takeChanges();
+        List<Announcement> announced = stages.table().announcements();
+        CaptureFilter.blocks(config, announced, Set.of());
+        Announcements published = Announcements.of(announced, Validity.at(now));
+        for (Change change : changes) {
+            stages.sender().addressChanged(change, now);
+        }
+        stages.sender().sendDue(published, now);
+        stages.planner().takeSuccessions();
+    }
+
+    /** Makes the simulated peer suspect. It is probed and does not reply. */
+    private void suspect(long now) {
+        Peer peer = new Peer(Status.SUSPECT, Optional.of(META), now, now);
+        stages.planner().follow(new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
+        stages.planner().tick(now, _ -> {});
+        for (int i = 0; i < QUESTIONS; i++) {
+            stages.listener().conclude(now + i * QUESTION_NANOS);
+            stages.questions().send(now + i * QUESTION_NANOS);
+            // Its kernel still replies.
+            stages.listener()
+                    .hear(
+                            new Claim(OTHERS_ADDRESS, OTHERS_MAC, Claim.Form.REPLY, LINK.name()),
+                            Links.NONE,
+                            now + i * QUESTION_NANOS);
+        }
+        stages.planner().standIns().testified(LINK.mac());
+    }
+
+    private static Config madeUpConfig() {
+        IpRange range = new IpRange(IpAddress.parse("198.51.100.0"), IpAddress.parse("198.51.100.255"));
+        Pool pool = new Pool("warm-up", Map.of(), List.of(range), true, false, Optional.empty());
+        L2Advertisement advertisement =
+                new L2Advertisement("warm-up", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new Config(List.of(pool), List.of(advertisement));
+    }
+
+    @Override
+    public boolean isRead() {
+        return true;
+    }
+
+    @Override
+    public Lookup service(String service) {
+        String name = service.substring(service.indexOf('/') + 1);
+        IpAddress ip = IpAddress.parse("198.51.100." + name);
+        return new Lookup.Present(new ServiceView(
+                "warm-up",
+                name,
+                Map.of(),
+                TrafficPolicy.CLUSTER,
+                false,
+                List.of(ip),
+                new Endpoints(true, Set.of(OTHER))));
+    }
+
+    @Override
+    public void forEachService(Consumer<String> reader) {}
+
+    @Override
+    public Collection<NodeView> nodes() {
+        return List.of(
+                new NodeView(NODE, Map.of(), false, false),
+                new NodeView(OTHER, Map.of(), false, false, List.of(OTHERS_ADDRESS)));
+    }
+
+    @Override
+    public Revisions revisions() {
+        return Revisions.NONE;
+    }
+
+    @Override
+    public long revision() {
+        return 0;
+    }
+
+    @Override
+    public boolean isReady(String node) {
+        return true;
+    }
+
+    @Override
+    public boolean hasBeenReady() {
+        return true;
+    }
+
+    @Override
+    public Members members() {
+        return Members.EVERY_NODE;
+    }
+
+    @Override
+    public Config config() {
+        return config;
+    }
+
+    @Override
+    public Collection<SpeakerPod> speakerPods() {
+        return List.of();
+    }
+
+    @Override
+    public long follow(Links links, long now) {
+        return NEVER;
+    }
+
+    @Override
+    public void watch(List<Cidr> blocks) {}
+
+    @Override
+    public void joinGroups(List<Announcement> announced) {}
+
+    @Override
+    public List<Link> open(IpFamily family) {
+        return family == IpFamily.IPV4 ? List.of(LINK) : List.of();
+    }
+
+    @Override
+    public boolean send(int interfaceIndex, byte[] frame, int length) {
+        return true;
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public void normal(String service, String reason, String message, Map<String, String> annotations) {}
+
+    @Override
+    public void warning(String service, String reason, String message) {}
+}

@@ -1,0 +1,27 @@
+package dev.metallbj.speaker.layer2.capture;
+
+import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A capture's dependencies.
+ *
+ * @param published supplies the latest announcements. It is called for each frame, so it must be one volatile read
+ * @param claims receives other hosts' claims
+ * @param metrics counts dropped frames
+ * @param onFailure called on the capture's thread if it ends unexpectedly; must not block
+ * @param nanoTime the monotonic clock of the published snapshot
+ * @param stops detects process pauses
+ * @param gossipDueAt since when the gossip loop has been waiting for the CPU, in monotonic nanoseconds; in the future
+ *     if it is not waiting. It must be one volatile read
+ */
+public record CaptureDependencies(
+        Supplier<Announcements> published,
+        ClaimSink claims,
+        CaptureMetrics metrics,
+        Runnable onFailure,
+        LongSupplier nanoTime,
+        PauseDetector stops,
+        LongSupplier gossipDueAt) {}

@@ -1,0 +1,109 @@
+package dev.metallbj.speaker.layer2.capture;
+
+import dev.metallbj.runtime.metrics.Counter;
+import dev.metallbj.runtime.metrics.CounterFamily;
+import dev.metallbj.runtime.metrics.Histogram;
+import dev.metallbj.runtime.metrics.HistogramFamily;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.layer2.packet.Verdict;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The metrics for reply latency and for dropped frames by reason. Thread-safe; recording does not allocate. */
+public final class CaptureMetrics {
+    private static final List<Duration> ANSWER_BOUNDS = List.of(
+            Duration.ofNanos(10_000),
+            Duration.ofNanos(20_000),
+            Duration.ofNanos(50_000),
+            Duration.ofNanos(100_000),
+            Duration.ofNanos(200_000),
+            Duration.ofNanos(500_000),
+            Duration.ofMillis(1),
+            Duration.ofMillis(5),
+            Duration.ofMillis(20),
+            Duration.ofMillis(100));
+
+    private final Histogram arpAnswers;
+    private final Histogram ndpAnswers;
+    private final Map<Verdict, Counter> unanswered = new EnumMap<>(Verdict.class);
+    private final Counter fenced;
+    private final Counter shed;
+    private final Counter otherOwner;
+    private final Counter claimsDropped;
+    private final Counter sendFailed;
+    private final Counter broken;
+
+    /** Declares {@code metallb_layer2_frames_dropped{reason}} and {@code metallb_layer2_answer_duration_seconds{protocol}}. */
+    public CaptureMetrics(Metrics metrics) {
+        CounterFamily family = metrics.counter(
+                "metallb_layer2_frames_dropped",
+                "Number of captured frames that the speaker did not reply to, by reason",
+                "reason");
+        for (Verdict verdict : Verdict.values()) {
+            if (verdict != Verdict.ANSWER) {
+                unanswered.put(verdict, family.series(verdict.name().toLowerCase(Locale.ROOT)));
+            }
+        }
+        fenced = family.series("fenced");
+        shed = family.series("shed");
+        otherOwner = family.series("other_owner");
+        claimsDropped = family.series("claim_queue_full");
+        sendFailed = family.series("send_failed");
+        broken = family.series("internal_error");
+        HistogramFamily answers = metrics.histogram(
+                "metallb_layer2_answer_duration_seconds",
+                "Time from capturing an ARP or NDP request until the kernel accepts the reply",
+                ANSWER_BOUNDS,
+                "protocol");
+        arpAnswers = answers.series("arp");
+        ndpAnswers = answers.series("ndp");
+    }
+
+    /** @param nanos the time from receiving the frame until the reply was sent */
+    void answeredArp(long nanos) {
+        arpAnswers.observe(nanos);
+    }
+
+    /** As {@link #answeredArp}, for neighbour discovery. */
+    void answeredNdp(long nanos) {
+        ndpAnswers.observe(nanos);
+    }
+
+    /** @param verdict any value except {@link Verdict#ANSWER} */
+    void unanswered(Verdict verdict) {
+        Counter counter = unanswered.get(verdict);
+        if (counter != null) {
+            counter.increment();
+        }
+    }
+
+    /** Counts a frame dropped after a process pause, when other nodes may have taken over (behaviour 6.7). */
+    void fenced() {
+        fenced.increment();
+    }
+
+    /** Counts a frame dropped because gossip was waiting for the CPU and has priority. */
+    void shed() {
+        shed.increment();
+    }
+
+    /** Counts a frame dropped because another node owned the IP at the time of capture, or does now. */
+    void otherOwner() {
+        otherOwner.increment();
+    }
+
+    void claimDropped() {
+        claimsDropped.increment();
+    }
+
+    void sendFailed() {
+        sendFailed.increment();
+    }
+
+    void broken() {
+        broken.increment();
+    }
+}

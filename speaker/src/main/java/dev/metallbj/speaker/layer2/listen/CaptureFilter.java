@@ -1,0 +1,97 @@
+package dev.metallbj.speaker.layer2.listen;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
+import dev.metallbj.config.Pool;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
+import dev.metallbj.speaker.layer2.send.OpenLinks;
+import dev.metallbj.speaker.layer2.table.AddressTable;
+import dev.metallbj.speaker.layer2.table.Announcement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Selects the frames that the speaker captures: those about IPs in any pool, and about announced IPs whose pool was
+ * deleted. Replies to the speaker's own probes pass as soon as the filter has any IP of their family. Owned by the
+ * announcer's loop thread.
+ */
+public final class CaptureFilter {
+    private final ClusterView cluster;
+    private final OpenLinks open;
+    private final AddressTable table;
+    private Config config = Config.EMPTY;
+    private Set<IpAddress> asked = Set.of();
+    private boolean hasIpv6;
+
+    /** @param table the announced IPs */
+    public CaptureFilter(ClusterView cluster, OpenLinks open, AddressTable table) {
+        this.cluster = cluster;
+        this.open = open;
+        this.table = table;
+    }
+
+    /**
+     * Applies changes to the pools. Call it before evaluating Services, so that interfaces are open for IPv6 in time.
+     */
+    public void followPools() {
+        if (!cluster.config().equals(config)) {
+            watch(table.announcements(), asked);
+        }
+    }
+
+    /** Returns whether the filter already watches exactly these probed IPs. */
+    public boolean watches(Set<IpAddress> present) {
+        return asked.equals(present);
+    }
+
+    /** Updates the filter for the announced and the probed IPs. */
+    public void watch(List<Announcement> announced, Set<IpAddress> present) {
+        config = cluster.config();
+        asked = present;
+        List<Cidr> blocks = blocks(config, announced, present);
+        hasIpv6 = blocks.stream().anyMatch(block -> block.base().family() == IpFamily.IPV6);
+        if (!blocks.isEmpty()) {
+            blocks.add(new Cidr(LivenessProbe.TARGET, 8 * IpFamily.IPV4.byteLength()));
+        }
+        open.watch(blocks);
+    }
+
+    /** Returns whether any watched address is an IPv6 address. */
+    public boolean needsIpv6() {
+        return hasIpv6;
+    }
+
+    /** Returns the CIDR blocks in a fixed order, so that equal input gives equal lists. */
+    public static List<Cidr> blocks(Config config, List<Announcement> announced, Set<IpAddress> asked) {
+        List<Cidr> blocks = new ArrayList<>();
+        for (Pool pool : config.pools()) {
+            for (IpRange range : pool.ranges()) {
+                blocks.addAll(range.cidrs());
+            }
+        }
+        Set<IpAddress> others = new HashSet<>();
+        for (Announcement one : announced) {
+            others.add(one.ip());
+        }
+        for (IpAddress ip : asked) {
+            if (blocks.stream().noneMatch(block -> block.base().family() == ip.family())) {
+                others.add(ip);
+            }
+        }
+        List<Cidr> outside = new ArrayList<>();
+        for (IpAddress ip : others) {
+            if (config.poolOf(ip).isEmpty()) {
+                outside.add(new Cidr(ip, 8 * ip.family().byteLength()));
+            }
+        }
+        outside.sort((a, b) -> a.base().compareTo(b.base()));
+        blocks.addAll(outside);
+        return blocks;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.metallbj.speaker.layer2.members;
+
+import dev.metallbj.speaker.gossip.Gossip;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.link.Carrier;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Detects carrier loss on the gossip interface. Until this speaker has rejoined, other nodes may own the IPs that it
+ * announced there (behaviour 6.6). Owned by the announcer's loop thread.
+ */
+public final class GossipCarrier {
+    private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
+
+    private final Gossip gossip;
+    private final Supplier<Optional<Carrier>> carrier;
+    private Optional<Carrier> seen = Optional.empty();
+    private long nextLook;
+    private boolean cut;
+    private boolean joinAwaited;
+    private long joinAwaitedSince;
+
+    /** @param carrier the carrier state of the gossip interface, if it is known */
+    public GossipCarrier(Gossip gossip, Supplier<Optional<Carrier>> carrier) {
+        this.gossip = gossip;
+        this.carrier = carrier;
+    }
+
+    /** Checks the carrier. Call it at the start of each iteration. */
+    public void turn(Group group, long now) {
+        if (now - nextLook >= 0 && group.phase() != Phase.OFF) {
+            nextLook = now + LOOK_NANOS;
+            carrier.get().ifPresent(present -> look(present, now));
+        }
+        if (joinAwaited && group.phase() != Phase.STARTING && group.joinedAt() - joinAwaitedSince >= 0) {
+            joinAwaited = false;
+        }
+    }
+
+    /** Returns whether this speaker may take over IPs. While the carrier is down, it may on other interfaces. */
+    public boolean mayTakeOver(Group group) {
+        return group.phase() == Phase.OFF || group.phase() != Phase.STARTING && !joinAwaited;
+    }
+
+    /** Returns the gossip interface while the speaker must not reply on it, otherwise the empty string. */
+    public String closedInterface() {
+        return cut || joinAwaited ? seen.map(Carrier::interfaceName).orElse("") : "";
+    }
+
+    private void look(Carrier present, long now) {
+        cut |= !present.up() || seen.isPresent() && seen.get().changes() != present.changes();
+        seen = Optional.of(present);
+        if (cut && present.up()) {
+            cut = false;
+            joinAwaited = true;
+            joinAwaitedSince = now;
+            gossip.rejoin();
+        }
+    }
+}

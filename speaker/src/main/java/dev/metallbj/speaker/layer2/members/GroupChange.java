@@ -1,0 +1,82 @@
+package dev.metallbj.speaker.layer2.members;
+
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Peer;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compares two gossip membership snapshots for the announcer. */
+public record GroupChange(Group before, Group after) {
+    /**
+     * Returns the nodes that have died, left, or changed which IPs they can announce. Other nodes may have to take over
+     * their IPs. The result is empty if no election is affected.
+     */
+    public Optional<Set<String>> lost() {
+        Set<String> lost = new HashSet<>(before.live());
+        boolean sameLive = lost.equals(after.live());
+        lost.removeAll(after.live());
+        Set<String> moved = withOtherWords();
+        lost.addAll(moved);
+        return sameLive && moved.isEmpty() && isSameForRules() ? Optional.empty() : Optional.of(lost);
+    }
+
+    /**
+     * Returns whether a member has appeared that may have announced this node's IPs, so that clients may still cache
+     * its MAC address.
+     */
+    public boolean hasReturned() {
+        for (Map.Entry<String, Peer> entry : after.peers().entrySet()) {
+            Peer peer = entry.getValue();
+            Peer was = before.peers().get(entry.getKey());
+            boolean wasDead = was != null && was.status() == Status.DEAD;
+            boolean metAlone = (was == null || !was.isLive())
+                    && peer.meta().map(MemberMeta::announcedAlone).orElse(false);
+            if (peer.isLive() && (wasDead || metAlone)) {
+                return true;
+            }
+        }
+        return before.phase() == Phase.ALONE && after.phase() == Phase.JOINED;
+    }
+
+    private Set<String> withOtherWords() {
+        Set<String> others = new HashSet<>();
+        after.peers().forEach((node, peer) -> {
+            Peer was = before.peers().get(node);
+            if (was != null
+                    && was.isLive()
+                    && peer.isLive()
+                    && was.meta().isPresent()
+                    && peer.meta().isPresent()) {
+                MemberMeta old = was.meta().get();
+                MemberMeta present = peer.meta().get();
+                if (!MetadataConverter.meanTheSame(old, present)) {
+                    others.add(node);
+                }
+            }
+        });
+        return others;
+    }
+
+    /** Returns whether the inputs of the rule set negotiation are unchanged. */
+    private boolean isSameForRules() {
+        for (Map.Entry<String, Peer> entry : after.peers().entrySet()) {
+            Peer was = before.peers().get(entry.getKey());
+            if (was == null || !rulesOf(was).equals(rulesOf(entry.getValue()))) {
+                return false;
+            }
+        }
+        return before.joinedAt() == after.joinedAt();
+    }
+
+    private static List<Integer> rulesOf(Peer peer) {
+        return peer.meta()
+                .map(meta -> List.of(meta.newestRules(), meta.rulesInUse()))
+                .orElse(List.of());
+    }
+}

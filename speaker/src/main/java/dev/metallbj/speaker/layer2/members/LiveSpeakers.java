@@ -1,0 +1,168 @@
+package dev.metallbj.speaker.layer2.members;
+
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Determines which speakers are live and which rule set they use for elections. Owned by the announcer's loop thread.
+ */
+public final class LiveSpeakers {
+    private final String node;
+    private final boolean ignoreExcludeLabel;
+    private final ClusterView cluster;
+    private final AnnouncementLog log;
+    private final RuleNegotiation negotiation;
+    private RuleNegotiation.InForce rules = RuleNegotiation.OFF;
+
+    /** The live MetalLB speakers, as last logged. */
+    private List<String> originals = List.of();
+
+    /** The members in the last snapshot, if gossip is off. */
+    private Members byPods = Members.EVERY_NODE;
+
+    private Set<String> gone = Set.of();
+
+    /**
+     * Creates an instance that knows no members yet.
+     *
+     * @param ignoreExcludeLabel {@code --ignore-exclude-lb}
+     * @param newestRules the highest rule set that this speaker supports
+     */
+    public LiveSpeakers(
+            String node, boolean ignoreExcludeLabel, int newestRules, ClusterView cluster, AnnouncementLog log) {
+        this.node = node;
+        this.ignoreExcludeLabel = ignoreExcludeLabel;
+        this.negotiation = new RuleNegotiation(newestRules);
+        this.cluster = cluster;
+        this.log = log;
+    }
+
+    /**
+     * Returns a snapshot of all nodes.
+     *
+     * @param own this speaker's metadata
+     * @param leaving whether this node is no longer a candidate
+     */
+    public NodeSnapshot snapshot(Group group, MemberMeta own, boolean leaving, long now) {
+        if (group.phase() == Phase.OFF) {
+            rules = RuleNegotiation.OFF;
+            Members present = cluster.members();
+            gone = byPods.missingIn(present);
+            byPods = present;
+            return new NodeSnapshot(cluster.nodes(), present, ignoreExcludeLabel, rules.rules());
+        }
+        rules = negotiate(group, now);
+        Members live = Members.of(staying(group));
+        // Only live members are listed. A speaker known from its frames has shown that it can announce, whatever its
+        // earlier metadata contained.
+        Map<String, Interfaces> up = new HashMap<>();
+        up.put(node, MetadataConverter.interfacesUp(own));
+        Map<String, NodeReach> reach = new HashMap<>();
+        // If no other speaker can learn that this one is starting, that state must not affect the ranking.
+        reach.put(
+                node,
+                group.hasLive()
+                        ? MetadataConverter.reach(own)
+                        : MetadataConverter.reach(own).started());
+        group.peers()
+                .forEach((other, peer) -> peer.meta().ifPresent(meta -> {
+                    if (peer.isLive()) {
+                        up.put(other, MetadataConverter.interfacesUp(meta));
+                        reach.put(other, MetadataConverter.reach(meta));
+                    } else {
+                        // If its frames are heard, its last metadata applies: it uses that itself, and has finished
+                        // starting.
+                        reach.put(other, MetadataConverter.reach(meta).started());
+                    }
+                }));
+        return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
+                .withInterfacesUp(up)
+                .withReach(reach);
+    }
+
+    /**
+     * Excludes the speakers that are being replaced, which are no longer candidates although they are still members.
+     */
+    private static Set<String> staying(Group group) {
+        Set<String> staying = group.live();
+        group.peers()
+                .forEach((name, peer) ->
+                        peer.meta().filter(meta -> meta.absence().isReplaced()).ifPresent(_ -> staying.remove(name)));
+        return staying;
+    }
+
+    /** Returns the rule set in use, which this speaker gossips. */
+    public int rulesInUse() {
+        return rules.number();
+    }
+
+    /** Returns when the rule set may change without a membership change, in monotonic nanoseconds. */
+    public long askAgain() {
+        return rules.askAgain();
+    }
+
+    /**
+     * Returns the nodes that the last snapshot lost, if membership comes from the API. With gossip, {@link GroupChange}
+     * provides them.
+     */
+    public Set<String> takeGone() {
+        Set<String> taken = gone;
+        gone = Set.of();
+        return taken;
+    }
+
+    private RuleNegotiation.InForce negotiate(Group group, long now) {
+        Map<String, String> versions = new HashMap<>();
+        cluster.speakerPods().forEach(pod -> versions.put(pod.node(), pod.version()));
+        Map<String, RuleNegotiation.Peer> live = new HashMap<>();
+        group.peers().forEach((other, peer) -> {
+            if (peer.isLive()) {
+                RuleNegotiation.Peer original = new RuleNegotiation.Original(versions.getOrDefault(other, ""));
+                live.put(
+                        other,
+                        peer.meta()
+                                .<RuleNegotiation.Peer>map(
+                                        meta -> new RuleNegotiation.Ours(meta.newestRules(), meta.rulesInUse()))
+                                .orElse(original));
+            }
+        });
+        tellOfOriginals(live);
+        RuleNegotiation.InForce present = negotiation.decide(now, group.joinedAt(), live);
+        log.rules(rules.number(), present.number());
+        return present;
+    }
+
+    private void tellOfOriginals(Map<String, RuleNegotiation.Peer> live) {
+        List<String> present = new ArrayList<>();
+        live.forEach((other, peer) -> {
+            if (peer instanceof RuleNegotiation.Original original) {
+                present.add("node " + other + " (version "
+                        + (original.version().isEmpty() ? "unknown" : original.version()) + ")");
+            }
+        });
+        Collections.sort(present);
+        if (present.equals(originals)) {
+            return;
+        }
+        if (present.isEmpty()) {
+            log.noOriginals();
+        } else {
+            log.originals(present, originals.isEmpty());
+        }
+        originals = List.copyOf(present);
+    }
+}

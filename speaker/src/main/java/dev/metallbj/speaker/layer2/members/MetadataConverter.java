@@ -1,0 +1,49 @@
+package dev.metallbj.speaker.layer2.members;
+
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.NodeReach;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Converts a speaker's gossip metadata into election inputs. Pure. */
+final class MetadataConverter {
+    private MetadataConverter() {}
+
+    /** Returns the interfaces on which the speaker can announce. */
+    static Interfaces interfacesUp(MemberMeta meta) {
+        if (meta.truncated()) {
+            return Interfaces.ALL;
+        }
+        Set<String> names = new HashSet<>();
+        for (MemberMeta.Interface one : meta.interfaces()) {
+            names.add(one.name());
+        }
+        return Interfaces.named(names);
+    }
+
+    /** Returns which IPs the speaker can announce. */
+    static NodeReach reach(MemberMeta meta) {
+        boolean isWhole = !meta.truncated();
+        List<NodeReach.Place> places = new ArrayList<>(meta.interfaces().size());
+        for (MemberMeta.Interface one : meta.interfaces()) {
+            Optional<Reach> reach = one.reach();
+            isWhole &= reach.isPresent();
+            reach.ifPresent(there -> places.add(new NodeReach.Place(one.name(), there.families(), there.networks())));
+        }
+        return new NodeReach(meta.starting(), isWhole, places);
+    }
+
+    /** Returns whether both values give the same election results under any one rule set. */
+    static boolean meanTheSame(MemberMeta one, MemberMeta other) {
+        return one.truncated() == other.truncated()
+                && one.starting() == other.starting()
+                && one.absence().isReplaced() == other.absence().isReplaced()
+                && one.servicesFirst().equals(other.servicesFirst())
+                && one.interfaces().equals(other.interfaces());
+    }
+}

@@ -1,0 +1,217 @@
+package dev.metallbj.speaker.layer2.members;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.speaker.gossip.Gossip;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
+import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta.Absence;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta.Homes;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.memberlist.meta.MemberMetaCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Maintains the metadata that this speaker gossips about itself. Owned by the announcer's loop thread. */
+public final class OwnMetadataPublisher {
+    /** How long the metadata shows that this speaker announced alone, so that members claim their IPs again. */
+    private static final long ALONE_SHOWN = Duration.ofSeconds(30).toNanos();
+
+    /** The first rule set that considers which IPs an interface can announce. */
+    private static final int FIRST_RULE_SET_WITH_REACH = 2;
+
+    /** The first rule set that considers home nodes. */
+    private static final int FIRST_RULE_SET_WITH_HOMES = 3;
+
+    /** From this rule set on, interface addresses and takeovers are gossiped. */
+    private static final int FIRST_RULE_SET_WITH_TAKEOVERS = 4;
+
+    private static final long MIN_HOMES_INTERVAL = Duration.ofSeconds(10).toNanos();
+    private static final long HOMES_INTERVAL_PER_MEMBER = Duration.ofSeconds(1).toNanos();
+
+    private final Gossip gossip;
+    private final int newestRules;
+    private Optional<MemberMeta> described = Optional.empty();
+    private OpenInterfaces known = OpenInterfaces.NONE;
+    private List<MemberMeta.Interface> interfaces = List.of();
+    private boolean starting = true;
+    private Absence absence = Absence.NOTHING;
+    private Homes homes = Homes.NOTHING;
+    private long homesUpdatedAt;
+    private MemberMeta.Takeovers takeovers = MemberMeta.Takeovers.NONE;
+    private Map<IpAddress, String> local = Map.of();
+    private MemberMeta shown;
+
+    /** @param newestRules the highest rule set that this speaker supports */
+    public OwnMetadataPublisher(Gossip gossip, int newestRules) {
+        this.gossip = gossip;
+        this.newestRules = newestRules;
+        // Until the interfaces have been read, all of them count as usable.
+        this.shown = new MemberMeta(newestRules, 0, false, List.of(), true);
+    }
+
+    /**
+     * Updates this node's interfaces and readiness.
+     *
+     * @param open the interfaces on which it can announce
+     * @param addresses the node's own addresses, with their interfaces
+     * @param isStarting whether its Node has not been Ready since this speaker started
+     * @return whether election results may change
+     */
+    public boolean use(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
+        if (open.equals(known) && addresses.equals(local) && isStarting == starting) {
+            return false;
+        }
+        known = open;
+        local = addresses;
+        starting = isStarting;
+        // The interfaces that are open for at least one family, by index.
+        Map<Integer, Link> any = new TreeMap<>();
+        for (IpFamily family : IpFamily.values()) {
+            open.of(family).forEach(link -> any.put(link.index(), link));
+        }
+        List<MemberMeta.Interface> present = new ArrayList<>(any.size());
+        any.values()
+                .forEach(link ->
+                        present.add(new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link))));
+        interfaces = List.copyOf(present);
+        return show();
+    }
+
+    /**
+     * Updates what is gossiped about home nodes and takeovers.
+     *
+     * @param newestHome the newest home decision that this speaker has read
+     * @param urgent whether other speakers may be about to compare their view with this one
+     */
+    public void use(Group group, long newestHome, MemberMeta.Takeovers current, boolean urgent, long now) {
+        // Every speaker reads every home decision. In a large group, reporting each at once would flood gossip.
+        long interval = Math.max(MIN_HOMES_INTERVAL, (group.peers().size() + 1L) * HOMES_INTERVAL_PER_MEMBER);
+        boolean due = urgent || homes.seen() == 0 || now - homesUpdatedAt >= interval || !current.equals(takeovers);
+        if (due) {
+            homesUpdatedAt = now;
+        }
+        takeovers = current;
+        homes = new Homes(seniority(group), false, due ? newestHome : homes.seen());
+    }
+
+    /** Returns the value with which speakers of rule set 3 rank this one equal to the most senior member. */
+    private static long seniority(Group group) {
+        long lowest = Long.MAX_VALUE;
+        for (Group.Peer peer : group.peers().values()) {
+            long since = peer.meta().map(meta -> meta.homes().since()).orElse(Homes.UNDECIDED);
+            lowest = peer.isLive() && since >= 0 ? Math.min(lowest, since) : lowest;
+        }
+        return lowest == Long.MAX_VALUE ? 0 : lowest;
+    }
+
+    private boolean show() {
+        MemberMeta before = shown;
+        MemberMeta meta = meta(0, false, Set.of());
+        shown = MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElse(meta);
+        return !MetadataConverter.meanTheSame(shown, before);
+    }
+
+    /** Prefers IPv4, because ARP is captured on every interface and NDP only with an IPv6 pool. */
+    private Optional<IpAddress> address(Link link) {
+        return local.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(link.name()))
+                .map(Map.Entry::getKey)
+                .min(Comparator.comparing(IpAddress::family).thenComparing(Comparator.naturalOrder()))
+                .or(link::linkLocal)
+                .filter(_ -> newestRules >= FIRST_RULE_SET_WITH_TAKEOVERS);
+    }
+
+    // Returns what the interface supports, rather than what is open: without IPv6 pools, nothing is open for IPv6.
+    private Optional<Reach> reach(Link link) {
+        if (newestRules < FIRST_RULE_SET_WITH_REACH) {
+            return Optional.empty();
+        }
+        Set<IpFamily> families = EnumSet.noneOf(IpFamily.class);
+        for (IpFamily family : IpFamily.values()) {
+            if (link.carries(family)) {
+                families.add(family);
+            }
+        }
+        List<NetworkDigest> networks = new ArrayList<>();
+        for (Cidr network : link.networks()) {
+            networks.add(NetworkDigest.containing(network.base(), network.prefixLength()));
+        }
+        networks.sort(null);
+        return Optional.of(new Reach(families, networks));
+    }
+
+    /** Records that another speaker will follow this one on its node. */
+    public void replaced() {
+        absence = new Absence(true, absence.standsInFor());
+    }
+
+    /**
+     * Returns the metadata as other speakers see it. If it was truncated, this speaker must elect with the same data.
+     */
+    public MemberMeta shown() {
+        return shown;
+    }
+
+    /**
+     * Gossips this node's metadata if it has changed.
+     *
+     * @param rules the rule set in use
+     * @param servicesFirst as in {@link MemberMeta}
+     * @param standsInFor as in {@link Absence}
+     */
+    public void describe(
+            Group group,
+            int rules,
+            boolean announces,
+            Set<Integer> servicesFirst,
+            Map<Integer, Integer> standsInFor,
+            long now) {
+        if (group.phase() == Phase.OFF) {
+            return;
+        }
+        absence = new Absence(absence.isReplaced(), standsInFor);
+        MemberMeta meta = meta(rules, isShownAlone(group, announces, now), servicesFirst);
+        if (!described.equals(Optional.of(meta))) {
+            described = Optional.of(meta);
+            gossip.describe(meta);
+        }
+    }
+
+    private MemberMeta meta(int rules, boolean announcedAlone, Set<Integer> servicesFirst) {
+        return newestRules < FIRST_RULE_SET_WITH_REACH
+                ? new MemberMeta(newestRules, rules, announcedAlone, interfaces, false)
+                : new MemberMeta(
+                        newestRules,
+                        rules,
+                        announcedAlone,
+                        interfaces,
+                        false,
+                        starting,
+                        servicesFirst,
+                        newestRules < FIRST_RULE_SET_WITH_HOMES ? Homes.NOTHING : homes,
+                        absence,
+                        newestRules < FIRST_RULE_SET_WITH_TAKEOVERS ? MemberMeta.Takeovers.NONE : takeovers);
+    }
+
+    private boolean isShownAlone(Group group, boolean announces, long now) {
+        boolean was = described.map(MemberMeta::announcedAlone).orElse(false);
+        return switch (group.phase()) {
+            case ALONE -> was || announces;
+            case JOINED -> was && now - group.joinedAt() < ALONE_SHOWN;
+            case OFF, STARTING -> was;
+        };
+    }
+}

@@ -1,0 +1,502 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Decision;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.Placement;
+import dev.metallbj.election.RuleSet;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Announce;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Unable;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Withdraw;
+import dev.metallbj.speaker.layer2.ownership.Origin.Cause;
+import dev.metallbj.speaker.layer2.probe.Neighbors;
+import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.standin.StandIn;
+import dev.metallbj.speaker.layer2.standin.StandIns;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and turns
+ * their states into a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+public final class AnnouncementPlanner {
+    /** After a switch restart, nodes regain their links one by one. What the first ones take, they give back. */
+    private static final long LINK_RECOVERY_PERIOD = Duration.ofSeconds(5).toNanos();
+
+    private final String node;
+    private final PlanningContext context;
+    private final Elections elections;
+    private final OwnershipTable table;
+    private final NodeSegmentLocator places;
+    private final MoveTracker moves;
+    private final ForeignHosts foreign;
+    private final UnannouncedServices unannounced;
+    private final NewEndpointDelay newEndpoints = new NewEndpointDelay();
+    private final NodeAddressPrecedence servicesFirst;
+
+    /** The Services that this node took over from a failed node, and whose home it is not yet. */
+    private final Set<String> takenOver = new HashSet<>();
+
+    private NodeSnapshot nodes = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
+    private Set<String> watched = Set.of();
+    private boolean watchedChanged;
+    private boolean started;
+    private long linkRecoveredAt = Long.MIN_VALUE / 2;
+
+    /**
+     * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
+     * @param notices receives what is worth a log line, an Event or a metric
+     */
+    public AnnouncementPlanner(
+            String node,
+            ClusterView cluster,
+            Neighbors neighbors,
+            Prober prober,
+            ForeignHosts foreign,
+            Duration standIn,
+            Consumer<Notice> notices) {
+        this.node = node;
+        this.places = new NodeSegmentLocator(cluster, neighbors, this::services);
+        this.context = new PlanningContext(
+                node, cluster, neighbors, prober, new StandIns(standIn, places, neighbors), notices);
+        this.elections = context.elections;
+        this.table = new OwnershipTable(context, this::situation);
+        this.moves = new MoveTracker(context);
+        this.foreign = foreign;
+        this.unannounced = new UnannouncedServices(node, notices);
+        this.servicesFirst = new NodeAddressPrecedence(table.sharers);
+    }
+
+    private Collection<ServiceState> services() {
+        return table.services.values();
+    }
+
+    /** Uses these nodes and members from the next evaluation on. */
+    public void follow(NodeSnapshot current, Group group) {
+        nodes = current;
+        servicesFirst.follow(current.addressesOfNodes(), group);
+        elections.follow(current.withServicesFirst(servicesFirst.all()));
+        places.follow(current);
+        context.follow(group);
+        unannounced.follow(group, current.members());
+        foreign.lookAt(current.rules().wireCheck() && group.phase() != Group.Phase.OFF);
+    }
+
+    /**
+     * Applies the current group and interfaces. Call it at the start of each loop iteration.
+     *
+     * @param mayTakeOver false while this speaker is joining the group
+     */
+    public void follow(Group group, OpenInterfaces open, boolean mayTakeOver, long now) {
+        if (mayTakeOver && !context.mayTakeOver) {
+            context.prober.restart();
+        }
+        context.mayTakeOver = mayTakeOver;
+        Group before = context.group;
+        if (!group.equals(before) || !open.equals(context.open)) {
+            if (started && !context.open.names().containsAll(open.names())) {
+                linkRecoveredAt = now;
+            }
+            context.open = open;
+            context.neighbors.follow(group);
+            context.follow(group);
+            places.follow(group, open);
+            context.standIns.follow(before, group, places.links(), watched, now);
+        }
+    }
+
+    /** Records that every Service has been evaluated once. A Service that appears later has no previous owner. */
+    public void started() {
+        started = true;
+    }
+
+    /** Restarts all probes, after this process was paused. */
+    public void resumed(long now) {
+        context.prober.restart();
+        context.standIns.restart(now);
+    }
+
+    /**
+     * Hands over all IPs from the next evaluation on.
+     *
+     * @param isReplaced whether another speaker will follow on this node, so that the others should stand in
+     */
+    public void leave(boolean isReplaced) {
+        context.leaving = true;
+        context.replaced = isReplaced;
+    }
+
+    /** Returns whether this node keeps its Services while its speaker is replaced. */
+    public boolean isReplaced() {
+        return context.replaced;
+    }
+
+    public OwnershipTable ownerships() {
+        return table;
+    }
+
+    public StandIns standIns() {
+        return context.standIns;
+    }
+
+    public RuleSet rules() {
+        return elections.rules();
+    }
+
+    /** Returns what this speaker gossips about its takeovers. */
+    public MemberMeta.Takeovers takeovers() {
+        return new MemberMeta.Takeovers(!takenOver.isEmpty(), context.contestRevision);
+    }
+
+    /** Returns the digests of the Node addresses that a Service had first. */
+    public Set<Integer> servicesFirst() {
+        return servicesFirst.known();
+    }
+
+    /** Returns the speakers from which this one would take over an IP, if they may have changed since the last call. */
+    public Optional<Set<String>> takeSuccessions() {
+        if (!watchedChanged) {
+            return Optional.empty();
+        }
+        watchedChanged = false;
+        watched = services().stream()
+                .map(service -> service.watched)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+        table.auditor.watch(watched);
+        return Optional.of(watched);
+    }
+
+    /**
+     * Discards a Service that no longer has an IP.
+     *
+     * @param again receives the other Services that have to be evaluated again as a result
+     */
+    public void forget(String name, Consumer<String> again) {
+        ServiceState service = table.services.remove(name);
+        table.sharers.remove(name).forEach(again);
+        followNodeAddresses();
+        unannounced.close(name);
+        if (service != null) {
+            table.replace(service, List.of());
+            context.standIns.release(name, Ownership.NOBODY);
+            foreign.release(name);
+            newEndpoints.forget(name);
+            takenOver.remove(name);
+            watchedChanged |= !service.watched.isEmpty();
+        }
+    }
+
+    /**
+     * Evaluates a Service.
+     *
+     * @param name the Service's namespace/name
+     * @param current what this node replies for now
+     * @param again receives the other Services that have to be evaluated again as a result
+     */
+    public AnnouncementPlan plan(String name, ServiceView latest, Coverage current, long now, Consumer<String> again) {
+        ServiceView view = settled(name, latest, now);
+        ServiceState service = table.services.computeIfAbsent(name, _ -> elections.newState(name, view));
+        List<IpAddress> previousIps = service.placedIps;
+        elections.prepare(service, view);
+        table.sharers.put(name, view.ips()).forEach(again);
+        servicesFirst.follow(view.ips());
+        followNodeAddresses();
+
+        Situation situation = new Situation(context, service, view, now);
+        String previousWinner = service.winner;
+        service.winner = situation.decision().winnerIfAny().orElse(Ownership.NOBODY);
+        service.isCandidate = situation.ranking().contains(node);
+        if (!view.home().equals(service.home)) {
+            service.homeRequested = !previousIps.isEmpty()
+                    && view.home()
+                            .filter(home -> home.name().equals(service.winner))
+                            .isPresent();
+            service.home = view.home();
+        }
+        Interfaces allowed = elections.interfaces(service, view, node);
+        allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
+
+        boolean announceable = !(situation.decision() instanceof Decision.Nobody nobody)
+                || nobody.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
+        // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
+        List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
+        service.wasAnnounceable = !(situation.decision() instanceof Decision.Nobody none)
+                || none.reason() == Decision.Reason.NO_CANDIDATE;
+        table.replace(
+                service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
+        if (context.mayTakeOver) {
+            table.step(service, situation);
+            context.standIns.release(name, situation.requestedStandIn());
+            reportIfUnannounced(service, view, situation.decision(), now);
+        }
+        AnnouncementPlan plan = toPlan(service, situation, view, allowed, current);
+        service.homeRequested &= !context.mayTakeOver;
+        updateWatched(service, situation);
+        Coverage planned = plan instanceof Announce announce ? announce.coverage() : Coverage.NOTHING;
+        if (!service.winner.equals(previousWinner) || !planned.equals(current)) {
+            table.sharers.of(name).forEach(again);
+        }
+        return plan;
+    }
+
+    private ServiceView settled(String name, ServiceView view, long now) {
+        return elections.rules().readyEndpointsFirst() ? newEndpoints.settled(name, view, now) : view;
+    }
+
+    private Optional<Situation> situation(ServiceState service, long now) {
+        if (context.cluster.service(service.name) instanceof ClusterView.Lookup.Present(ServiceView view)
+                && view.ips().equals(service.placedIps)) {
+            return Optional.of(new Situation(context, service, settled(service.name, view, now), now));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns one state machine for each IP and usable interface, and reuses the existing ones.
+     *
+     * @param knownIps the IPs that another node may already announce
+     */
+    private List<Ownership> ownerships(
+            ServiceState service,
+            Situation situation,
+            ServiceView view,
+            Interfaces allowed,
+            Coverage current,
+            List<IpAddress> knownIps) {
+        List<Ownership> ownerships = new ArrayList<>(service.ownerships.size());
+        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
+            if (!decider(service, ip).equals(service) || elections.isOfAnotherNode(ip, node)) {
+                continue;
+            }
+            List<Ownership> existing = service.ownerships(ip);
+            for (String interfaceName : context.open.names(ip.family(), allowed)) {
+                ownerships.add(existing.stream()
+                        .filter(ownership -> ownership.interfaceName.equals(interfaceName))
+                        .findFirst()
+                        .orElseGet(() -> {
+                            boolean isNew = started
+                                    && !knownIps.contains(ip)
+                                    && table.sharers.inOrder(ip).size() == 1;
+                            Ownership created = new Ownership(
+                                    ip,
+                                    interfaceName,
+                                    isNew ? situation.ownerOfNewIp(interfaceName) : Ownership.UNKNOWN);
+                            if (existing.isEmpty() && current.of(ip).contains(interfaceName)) {
+                                created.inherit(
+                                        situation,
+                                        current.standIn().map(StandIn::node).orElse(node));
+                            }
+                            return created;
+                        }));
+            }
+        }
+        return ownerships;
+    }
+
+    /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
+    private ServiceState decider(ServiceState service, IpAddress ip) {
+        for (String name : elections.rules().firstServiceDecides() ? table.sharers.inOrder(ip) : List.<String>of()) {
+            ServiceState sharer = table.services.get(name);
+            if (sharer != null && (sharer.equals(service) || !sharer.winner.isEmpty())) {
+                return sharer;
+            }
+        }
+        return service;
+    }
+
+    private AnnouncementPlan toPlan(
+            ServiceState service, Situation situation, ServiceView view, Interfaces allowed, Coverage current) {
+        List<Ownership> all = new ArrayList<>();
+        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
+            ServiceState decider = decider(service, ip);
+            if (decider.equals(service) || service.isCandidate && context.open.hasAny(ip.family(), allowed)) {
+                all.addAll(decider.ownerships(ip));
+            }
+        }
+        List<Ownership> held = all.stream().filter(Ownership::isHeld).toList();
+        String owner = held.isEmpty() ? expectedOwner(service, all) : heldOwner(held);
+        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Cause.NEW) {
+            service.origin = Origin.HERE;
+        }
+        moves.setLeader(service, owner, situation.now());
+
+        List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
+                ? List.of()
+                : view.ips().stream()
+                        .distinct()
+                        .filter(ip -> !context.open.hasAny(ip.family(), allowed))
+                        .toList();
+        if (held.isEmpty() || !owner.equals(node)) {
+            foreign.release(service.name);
+            takenOver.remove(service.name);
+        }
+        if (held.isEmpty()) {
+            return unanswerable.containsAll(view.ips())
+                    ? new Unable(unanswerable, allowed)
+                    : new Withdraw(withdrawalReason(service, situation.decision(), all));
+        }
+        Coverage coverage = coverage(service, all, owner, allowed, situation.now());
+        if (coverage.ips().isEmpty()) {
+            return new Withdraw("addressConflict");
+        }
+        boolean away = owner.equals(node)
+                && elections.rules().homes()
+                && view.home().filter(home -> home.name().equals(node)).isEmpty();
+        updateTakenOver(
+                service, away, current.ips().isEmpty() || current.standIn().isPresent(), situation.now());
+        return new Announce(
+                coverage,
+                unanswerable,
+                service.placement.map(Placement::pool).orElse(""),
+                service.origin,
+                isFromLiveNode(owner.equals(node) ? service.origin.from() : owner, view),
+                held.stream().anyMatch(ownership -> !context.prober.isCutOff(ownership.interfaceName)),
+                away);
+    }
+
+    /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */
+    private boolean isFromLiveNode(String previous, ServiceView view) {
+        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == Group.Status.DEAD;
+        return !dead && context.group.hasLive() && view.canServeFrom(previous);
+    }
+
+    private String expectedOwner(ServiceState service, List<Ownership> ownerships) {
+        String owner =
+                ownerships.isEmpty() ? service.winner : ownerships.getFirst().owner();
+        return owner.equals(node) || owner.equals(Ownership.UNKNOWN) || !context.mayTakeOver && ownerships.isEmpty()
+                ? Ownership.NOBODY
+                : owner;
+    }
+
+    /** A stand-in applies to a whole Service. If any of its IPs has been taken over, all are. */
+    private String heldOwner(List<Ownership> held) {
+        String owner = held.getFirst().owner();
+        return held.stream().allMatch(ownership -> ownership.owner().equals(owner)) ? owner : node;
+    }
+
+    private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
+        if (decision instanceof Decision.Nobody nobody) {
+            return nobody.reason().toString();
+        }
+        if (service.ownerships.isEmpty()) {
+            return ownerships.isEmpty() ? "noInterface" : "announcedForAnotherService";
+        }
+        return service.withdrawalReason;
+    }
+
+    private Coverage coverage(ServiceState service, List<Ownership> all, String owner, Interfaces allowed, long now) {
+        List<IpAddress> ips = new ArrayList<>(2);
+        Map<IpAddress, Interfaces> limits = new HashMap<>();
+        Set<IpAddress> releasing = new HashSet<>();
+        Set<String> interfaces = new HashSet<>();
+        for (IpAddress ip :
+                all.stream().map(ownership -> ownership.ip).distinct().toList()) {
+            Set<String> heldOn = new HashSet<>();
+            boolean everywhere = true;
+            boolean claimed = false;
+            for (Ownership ownership : all) {
+                if (ownership.ip.equals(ip)) {
+                    everywhere &= ownership.isHeld();
+                    claimed |= ownership.state() == Ownership.State.ANNOUNCING;
+                    if (ownership.isHeld()) {
+                        heldOn.add(ownership.interfaceName);
+                    }
+                }
+            }
+            if (heldOn.isEmpty()
+                    || owner.equals(node)
+                            && !foreign.admits(ip, service.name, service.isNew, context.open, allowed, now)) {
+                continue;
+            }
+            ips.add(ip);
+            interfaces.addAll(heldOn);
+            if (!everywhere) {
+                limits.put(ip, Interfaces.named(heldOn));
+            }
+            if (!claimed) {
+                releasing.add(ip);
+            }
+        }
+        Optional<StandIn> standIn =
+                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner, interfaces));
+        return new Coverage(
+                ips.equals(service.placedIps) ? service.placedIps : ips, allowed, limits, releasing, standIn);
+    }
+
+    private void updateTakenOver(ServiceState service, boolean away, boolean acquired, long now) {
+        if (!away) {
+            takenOver.remove(service.name);
+        } else if (acquired && now - linkRecoveredAt > LINK_RECOVERY_PERIOD) {
+            Origin origin = service.origin;
+            boolean ownerWasGone = origin.cause() == Cause.FAILOVER
+                    || origin.cause() == Cause.DRAIN && !elections.isLive(origin.from());
+            if (ownerWasGone || !service.winner.equals(node)) {
+                takenOver.add(service.name);
+            }
+        }
+    }
+
+    /** Gossip probes a speaker more often if this one is next in line for one of its IPs. */
+    private void updateWatched(ServiceState service, Situation situation) {
+        String replier = service.ownerships.isEmpty()
+                ? Ownership.NOBODY
+                : service.ownerships.getFirst().replier();
+        boolean isNext = situation.ranking().stream()
+                .filter(candidate -> !candidate.equals(replier))
+                .findFirst()
+                .map(node::equals)
+                .orElse(service.isCandidate);
+        String speaker =
+                isNext && !replier.equals(node) && !replier.equals(Ownership.UNKNOWN) ? replier : Ownership.NOBODY;
+        watchedChanged |= !speaker.equals(service.watched);
+        service.watched = speaker;
+    }
+
+    private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {
+        if (decision instanceof Decision.Nobody nobody
+                && nobody.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
+                && service.placement
+                        .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
+                        .isPresent()) {
+            unannounced.close(service.name);
+        } else if (!context.leaving) {
+            unannounced.decided(service.name, view, service, decision, now);
+        }
+    }
+
+    /** A Node's address that a Service had first becomes the Node's again once the Service gives it up. */
+    private void followNodeAddresses() {
+        if (servicesFirst.dropOld()) {
+            elections.follow(nodes.withServicesFirst(servicesFirst.all()));
+        }
+    }
+
+    /** Processes timeouts, and starts the audits that are due. */
+    public void tick(long now, Consumer<String> again) {
+        unannounced.tick(now, context.mayTakeOver && !context.leaving, again);
+        newEndpoints.tick(now, again);
+        table.audit(now);
+    }
+
+    /** Returns when this class has work next. */
+    public long nextDue(long now) {
+        return Math.min(table.nextDue(now), Math.min(unannounced.nextDue(), newEndpoints.nextDue()));
+    }
+}

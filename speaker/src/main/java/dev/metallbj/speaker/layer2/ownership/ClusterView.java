@@ -1,0 +1,88 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.gossip.SpeakerPod;
+import java.util.Collection;
+import java.util.function.Consumer;
+
+/**
+ * The cached state of the cluster. The announcer looks up objects by key after each notification, so it needs no copy
+ * of them. A result may be newer than the notification, which is harmless.
+ */
+public interface ClusterView {
+    /** Returns whether the caches have synced. Once true, it stays true. */
+    boolean isRead();
+
+    /**
+     * Looks up a Service.
+     *
+     * @param service namespace/name
+     */
+    Lookup service(String service);
+
+    /** Calls {@code reader} with namespace/name of every Service that {@link #service} may know, in any order. */
+    void forEachService(Consumer<String> reader);
+
+    /** Returns the newest resourceVersions that were read for Services. */
+    Revisions revisions();
+
+    /**
+     * A pair of resourceVersions. Each is 0 if it is not numeric or nothing has been read.
+     *
+     * @param services that of the newest Service
+     * @param homes that of the newest home node decision
+     */
+    record Revisions(long services, long homes) {
+        /** The value before anything has been read. */
+        public static final Revisions NONE = new Revisions(0, 0);
+    }
+
+    /** Returns the highest resourceVersion that was read of any Service, Node or EndpointSlice. */
+    long revision();
+
+    /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
+    boolean isReady(String node);
+
+    /** Returns all nodes. */
+    Collection<NodeView> nodes();
+
+    /**
+     * Returns whether this speaker's Node has been Ready since the speaker started, which shows that its network plugin
+     * and kube-proxy run. Once true, it stays true: a node keeps working if it only loses the API server or its kubelet
+     * restarts.
+     */
+    boolean hasBeenReady();
+
+    /**
+     * Returns the nodes with a running speaker according to the API, for use without gossip. Returns
+     * {@link Members#EVERY_NODE} if they are not known.
+     */
+    Members members();
+
+    /** Returns the last valid configuration. */
+    Config config();
+
+    /** Returns whether the pool is advertised by BGP, in which case it needs no L2Advertisement. */
+    default boolean isAnnouncedOtherwise(String pool) {
+        return false;
+    }
+
+    /** Returns the speaker Pods that have been read; empty without gossip. */
+    Collection<SpeakerPod> speakerPods();
+
+    /** The result of {@link #service}. */
+    sealed interface Lookup {
+        /** The Service has at least one IP. */
+        record Present(ServiceView view) implements Lookup {}
+
+        /**
+         * There is nothing to announce.
+         *
+         * @param reason one word in camel case, for logs
+         */
+        record Absent(String reason) implements Lookup {}
+    }
+}

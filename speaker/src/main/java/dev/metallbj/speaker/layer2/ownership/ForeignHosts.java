@@ -1,0 +1,213 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.probe.AddressConflictTracker;
+import dev.metallbj.speaker.layer2.probe.AddressProbes;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
+import dev.metallbj.speaker.layer2.probe.ProbeRequest;
+import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.link.Link;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Handles hosts that use one of this node's Service IPs (behaviour 7.4). It reports the conflict and decides whether
+ * the IP is still announced. Owned by the announcer's loop thread.
+ */
+public final class ForeignHosts {
+    private final boolean refuses;
+    private final Consumer<Notice> notices;
+    private final AddressConflictTracker conflicts = new AddressConflictTracker();
+    private final AddressProbes probes = new AddressProbes();
+
+    /** The Services that do not announce an IP because another host uses it. */
+    private final Map<IpAddress, Set<String>> refused = new HashMap<>();
+
+    private final Set<IpAddress> toDefend = new HashSet<>();
+    private final Set<String> concerned = new HashSet<>();
+
+    /** The interfaces on which conflict probes have been scheduled for all announced IPs. */
+    private OpenInterfaces known = OpenInterfaces.NONE;
+
+    private boolean on;
+
+    /** @param refuses {@code --on-conflict refuse} */
+    public ForeignHosts(boolean refuses, Consumer<Notice> notices) {
+        this.refuses = refuses;
+        this.notices = notices;
+    }
+
+    /** Returns whether an IP that another host uses is left unannounced. */
+    public boolean refuses() {
+        return refuses;
+    }
+
+    /** Returns whether a Service is waiting to announce the IP. */
+    public boolean isWatching(IpAddress ip) {
+        return refused.containsKey(ip) || !probes.waiting(ip).isEmpty();
+    }
+
+    /** Turns conflict detection on or off. It is off under the classic rule set. */
+    public void lookAt(boolean present) {
+        if (present && !on) {
+            known = OpenInterfaces.NONE;
+        } else if (!present && on) {
+            conflicts.clear().forEach(ip -> notices.accept(new Notice.ConflictOver(ip, false)));
+            refused.values().forEach(concerned::addAll);
+            refused.clear();
+        }
+        on = present;
+    }
+
+    /**
+     * Returns whether the Service may announce the IP.
+     *
+     * @param isNew whether no node has announced it before, as far as this speaker knows
+     * @param interfaces the open interfaces on which it would be announced
+     */
+    boolean admits(IpAddress ip, String service, boolean isNew, OpenInterfaces open, Interfaces interfaces, long now) {
+        if (!refuses || !on) {
+            return true;
+        }
+        if (conflicts.isContested(ip)) {
+            refused.computeIfAbsent(ip, _ -> new HashSet<>()).add(service);
+            return false;
+        }
+        return !isNew || probes.admits(ip, service, open.names(ip.family(), interfaces), now);
+    }
+
+    /** Forgets a Service that this node does not announce. */
+    void release(String service) {
+        probes.release(service);
+        if (!refused.isEmpty()) {
+            refused.entrySet().removeIf(one -> {
+                boolean isLast =
+                        one.getValue().remove(service) && one.getValue().isEmpty();
+                if (isLast) {
+                    forget(one.getKey());
+                }
+                return isLast;
+            });
+        }
+    }
+
+    private void forget(IpAddress ip) {
+        if (conflicts.forget(ip)) {
+            notices.accept(new Notice.ConflictOver(ip, false));
+        }
+    }
+
+    /**
+     * Records a claim from a host that is not a speaker.
+     *
+     * @param holders the Services that announce the IP
+     */
+    public void claimed(Claim claim, Set<String> holders, long now) {
+        Set<String> services = new HashSet<>(holders);
+        services.addAll(probes.waiting(claim.ip()));
+        services.addAll(refused.getOrDefault(claim.ip(), Set.of()));
+        if (!on || services.isEmpty()) {
+            return;
+        }
+        if (conflicts.claimed(new Target(claim.ip(), claim.interfaceName()), claim.mac(), now)) {
+            notices.accept(new Notice.AddressConflict(services, claim, refuses));
+        }
+        if (refuses) {
+            concerned.addAll(services);
+        } else if (conflicts.takeDefence(claim.ip(), now)) {
+            toDefend.add(claim.ip());
+        }
+    }
+
+    /** Returns the IPs to defend now with a single claim. */
+    public Set<IpAddress> takeDefences() {
+        Set<IpAddress> taken = Set.copyOf(toDefend);
+        toDefend.clear();
+        return taken;
+    }
+
+    /** Records that an IP is announced on different interfaces. */
+    public void changed(IpAddress ip, Interfaces before, Interfaces after, OpenInterfaces open, long now) {
+        boolean anywhere = false;
+        for (Link link : open.of(ip.family())) {
+            boolean is = after.contains(link.name());
+            anywhere |= is;
+            Target target = new Target(ip, link.name());
+            if (!is) {
+                conflicts.withdrawn(target);
+            } else if (on && !before.contains(link.name())) {
+                conflicts.announced(target, now);
+            }
+        }
+        if (!anywhere && !refused.containsKey(ip)) {
+            forget(ip);
+        }
+    }
+
+    /**
+     * Schedules conflict probes for the IPs that are announced on newly opened interfaces.
+     *
+     * @param announced returns the IPs that are announced on an interface
+     */
+    public void follow(OpenInterfaces open, Function<String, List<IpAddress>> announced, long now) {
+        if (!on || open.equals(known)) {
+            return;
+        }
+        Set<String> fresh = open.names();
+        fresh.removeAll(known.names());
+        known = open;
+        for (String name : fresh) {
+            announced.apply(name).forEach(ip -> conflicts.announced(new Target(ip, name), now));
+        }
+    }
+
+    /** Processes timeouts. */
+    public void conclude(long now) {
+        concerned.addAll(probes.conclude(now));
+        for (IpAddress ip : conflicts.conclude(now)) {
+            notices.accept(new Notice.ConflictOver(ip, true));
+            Set<String> waited = refused.remove(ip);
+            concerned.addAll(waited == null ? Set.of() : waited);
+        }
+    }
+
+    /** Returns the Services that have to be evaluated again. */
+    public Set<String> takeConcerned() {
+        Set<String> taken = Set.copyOf(concerned);
+        concerned.clear();
+        return taken;
+    }
+
+    /** Schedules a broadcast probe for the IP. */
+    public void ask(Target target, long now) {
+        if (on) {
+            conflicts.announced(target, now);
+        }
+    }
+
+    /** Returns the broadcast probes to send now. */
+    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
+        List<ProbeRequest> questions = new ArrayList<>(probes.collect(budget, now));
+        questions.addAll(conflicts.collect(budget, now));
+        return questions;
+    }
+
+    /** Adds the IPs that this node does not announce, but whose claims it must process. */
+    public void watched(Set<IpAddress> out) {
+        probes.watched(out);
+        out.addAll(refused.keySet());
+    }
+
+    /** Returns when this class has work next. */
+    public long nextDue(long now) {
+        return Math.min(probes.nextDue(now), conflicts.nextDue(now));
+    }
+}

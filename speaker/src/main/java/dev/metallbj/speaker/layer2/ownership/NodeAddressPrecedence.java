@@ -1,0 +1,93 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.speaker.gossip.Group;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Tracks the IPs that a Service had before a Node reported them. These remain the Service's (behaviour 5.8). Only a
+ * speaker that was running at the time knows the order, so speakers gossip it and new ones adopt it. Any other Node
+ * address belongs to its Node. Owned by the announcer's loop thread.
+ */
+final class NodeAddressPrecedence {
+    private final SharedAddresses services;
+    private final Set<IpAddress> known = new HashSet<>();
+
+    /** The IPs that a Node had before a Service. They are still the Node's if it registers again. */
+    private final Set<IpAddress> nodesFirst = new HashSet<>();
+
+    private Set<IpAddress> ofNodes = Set.of();
+    private Set<Integer> heard = Set.of();
+
+    /** @param services the current Service IPs */
+    NodeAddressPrecedence(SharedAddresses services) {
+        this.services = services;
+    }
+
+    /**
+     * Applies a change of the Nodes or speakers.
+     *
+     * @param present the Nodes' addresses
+     */
+    void follow(Set<IpAddress> present, Group group) {
+        for (IpAddress ip : present) {
+            if (!ofNodes.contains(ip) && isServices(ip) && !nodesFirst.contains(ip)) {
+                known.add(ip);
+            }
+        }
+        ofNodes = present;
+        Set<Integer> said = new HashSet<>();
+        group.peers().values().forEach(peer -> {
+            if (peer.isLive()) {
+                peer.meta().ifPresent(meta -> said.addAll(meta.servicesFirst()));
+            }
+        });
+        heard = said;
+        dropOld();
+    }
+
+    /** Records a Service's IPs. */
+    void follow(List<IpAddress> ips) {
+        for (IpAddress ip : ips) {
+            if (ofNodes.contains(ip) && !known.contains(ip)) {
+                // What other speakers gossip is repeated, because they may be gone when the next speaker starts.
+                Set<IpAddress> first = !heard.isEmpty() && heard.contains(digest(ip)) ? known : nodesFirst;
+                first.add(ip);
+            }
+        }
+    }
+
+    /** Removes the IPs that no longer belong to both a Service and a Node. Returns whether there were any. */
+    boolean dropOld() {
+        nodesFirst.removeIf(ip -> !isServices(ip));
+        return !known.isEmpty() && known.removeIf(ip -> !ofNodes.contains(ip) || !isServices(ip));
+    }
+
+    /** Returns the digests that this speaker gossips. */
+    Set<Integer> known() {
+        if (known.isEmpty()) {
+            return Set.of();
+        }
+        Set<Integer> digests = new HashSet<>();
+        known.forEach(ip -> digests.add(digest(ip)));
+        return digests;
+    }
+
+    /** Returns the digests known to this speaker or to any other. */
+    Set<Integer> all() {
+        Set<Integer> all = new HashSet<>(heard);
+        all.addAll(known());
+        return all;
+    }
+
+    private boolean isServices(IpAddress ip) {
+        return !services.inOrder(ip).isEmpty();
+    }
+
+    private static int digest(IpAddress ip) {
+        return NetworkDigest.of(ip).digest();
+    }
+}

@@ -1,0 +1,65 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.standin.StandInChange;
+import java.util.List;
+import java.util.Set;
+
+/** An occurrence that is reported as a log line, an Event or a metric. Services are identified by namespace/name. */
+public sealed interface Notice {
+    /** The Service has moved to or from this node. */
+    record LeaderChanged(String service, IpAddress ip, String from, String to) implements Notice {}
+
+    /**
+     * This node takes over from a failed node.
+     *
+     * @param silentNanos the time since that node was last heard
+     */
+    record Failover(String service, IpAddress ip, String from, long silentNanos) implements Notice {}
+
+    /** An ownership state machine has changed its state. This is logged at debug level. */
+    record Transition(String service, Target target, String from, String to, String reason, List<String> ranking)
+            implements Notice {}
+
+    /**
+     * This node has lost or regained contact with the other speakers on an interface, while gossip works.
+     *
+     * @param silentNodes the speakers that no longer reply; empty when contact is restored
+     */
+    record PathChanged(String interfaceName, List<String> silentNodes) implements Notice {}
+
+    /** No node announces the Service, and this speaker is responsible for reporting it. */
+    record Unannounced(String service, IpAddress ip, String message) implements Notice {}
+
+    /** A node that gossip considers dead still replies, so this node does not take over. Reported once per outage. */
+    record SplitBrainAvoided(String service, Target target, String other) implements Notice {}
+
+    /** This node starts or stops replying on behalf of a node whose speaker is down. */
+    record StandIn(StandInChange news) implements Notice {}
+
+    /** The kernel of another node replies for an IP that its speaker does not announce. */
+    record DuplicateAnswer(String service, Claim claim, String other) implements Notice {}
+
+    /** The duplicate replies have stopped, or this node no longer announces the IP. */
+    record DuplicateOver(IpAddress ip) implements Notice {}
+
+    /** A periodic anti-spoofing check has changed whether the interface can be used for a stand-in. */
+    record Passage(String interfaceName, boolean isOpen) implements Notice {}
+
+    /**
+     * A host that is not a speaker claims an IP. Reported once per MAC address and conflict.
+     *
+     * @param services the Services that have the IP
+     * @param refused whether the IP stays unannounced during the conflict
+     */
+    record AddressConflict(Set<String> services, Claim claim, boolean refused) implements Notice {}
+
+    /**
+     * An address conflict has ended.
+     *
+     * @param isSolved true if the other host is silent, false if this node no longer announces the IP
+     */
+    record ConflictOver(IpAddress ip, boolean isSolved) implements Notice {}
+}

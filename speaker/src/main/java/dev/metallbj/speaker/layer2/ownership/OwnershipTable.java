@@ -1,0 +1,299 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.probe.Auditor;
+import dev.metallbj.speaker.layer2.probe.ProbeRequest;
+import dev.metallbj.speaker.layer2.probe.ProbeResult;
+import dev.metallbj.speaker.layer2.probe.Target;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * Holds the {@link Ownership} state machines of all Services, and delivers claims, probe results and timeouts to them.
+ * Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+public final class OwnershipTable {
+    private record Timer(long at, String service) {}
+
+    final Map<String, ServiceState> services = new HashMap<>();
+    final SharedAddresses sharers = new SharedAddresses();
+
+    final Auditor auditor;
+
+    private final PlanningContext context;
+    private final BiFunction<ServiceState, Long, Optional<Situation>> situations;
+    private final AuditSamples samples;
+    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at));
+    private final Set<String> due = new LinkedHashSet<>();
+
+    /** The number of state machines on each interface. Other interfaces are never probed. */
+    private final Map<String, Integer> interfacesInUse = new HashMap<>();
+
+    /** The dead speakers that were reported to reply, with their time of death. */
+    private final Map<String, Long> splitBrainsReported = new HashMap<>();
+
+    private boolean refreshNeeded;
+
+    /** @param situations returns a Service's situation at a given time; empty if it is no longer announced */
+    OwnershipTable(PlanningContext context, BiFunction<ServiceState, Long, Optional<Situation>> situations) {
+        this.context = context;
+        this.situations = situations;
+        this.samples = new AuditSamples(context.node, services.values());
+        this.auditor = new Auditor(context.neighbors, context.prober, samples);
+    }
+
+    /** Replaces the Service's state machines. */
+    void replace(ServiceState service, List<Ownership> ownerships) {
+        if (ownerships.equals(service.ownerships)) {
+            return;
+        }
+        for (Ownership ownership : service.ownerships) {
+            interfacesInUse.computeIfPresent(ownership.interfaceName, (_, count) -> count == 1 ? null : count - 1);
+            if (!ownerships.contains(ownership)) {
+                ownership.close(context.prober);
+            }
+        }
+        service.ownerships = List.copyOf(ownerships);
+        ownerships.forEach(ownership -> interfacesInUse.merge(ownership.interfaceName, 1, Integer::sum));
+        samples.invalidate();
+    }
+
+    /** Steps the Service's state machines. */
+    void step(ServiceState service, Situation situation) {
+        long next = Ownership.NEVER;
+        for (Ownership ownership : service.ownerships) {
+            next = Math.min(next, ownership.step(situation));
+        }
+        if (next != service.dueAt && next != Ownership.NEVER) {
+            timers.add(new Timer(next, service.name));
+        }
+        service.dueAt = next;
+        samples.invalidate();
+    }
+
+    /**
+     * Delivers a claim or reply.
+     *
+     * @param node the speaker that sent it
+     * @param named the node whose MAC address it names, which differs during a stand-in
+     */
+    public void heard(String node, String named, Claim claim, long now) {
+        context.prober.heard(node, claim.station(), new Target(claim.ip(), claim.interfaceName()), now);
+        if (!claim.form().isGratuitous()) {
+            context.neighbors.answered(node, claim.interfaceName(), now);
+        }
+        for (String name : sharers.inOrder(claim.ip())) {
+            ServiceState service = services.get(name);
+            if (service != null) {
+                heard(service, node, named, claim, now);
+            }
+        }
+    }
+
+    private void heard(ServiceState service, String node, String named, Claim claim, long now) {
+        boolean gratuitous = claim.form().isGratuitous();
+        List<Ownership> ownerships = service.ownerships(claim.ip());
+        Optional<Situation> situation = service.isHeld() ? situations.apply(service, now) : Optional.empty();
+        for (Ownership ownership : ownerships) {
+            if (!ownership.interfaceName.equals(claim.interfaceName())) {
+                continue;
+            }
+            if (ownership.isHeld()) {
+                if (node.equals(ownership.owner())) {
+                    context.standIns.returned(node);
+                }
+                situation.ifPresent(current -> ownership.heardWhileHeld(current, node, named, gratuitous));
+                due.add(service.name);
+            } else {
+                if (gratuitous && (ownership.state() == Ownership.State.WAITING || !node.equals(ownership.replier()))) {
+                    context.neighbors.tookIp(node, claim.interfaceName(), now);
+                }
+                if (gratuitous
+                        && !node.equals(service.winner)
+                        && ownership.replier().equals(service.winner)) {
+                    auditor.expedite(service.winner, claim.interfaceName(), now);
+                }
+                heardWhileIdle(service, ownership, node, named, gratuitous, now);
+                reportSplitBrain(service, ownership, node);
+            }
+            if (ownership.isHeld() || !node.equals(ownership.replier()) || !context.neighbors.isLive(node)) {
+                continue;
+            }
+            // Interfaces on which the node has never been heard, such as a local bridge, follow this one.
+            for (Ownership other : ownerships) {
+                if (context.neighbors.mac(node, other.interfaceName).isPresent()) {
+                    continue;
+                }
+                if (other.isHeld()) {
+                    situation.ifPresent(
+                            current -> other.yieldTo(current, node, ownership.owner(), "see " + claim.interfaceName()));
+                    due.add(service.name);
+                } else {
+                    heardWhileIdle(service, other, node, named, true, now);
+                }
+            }
+        }
+    }
+
+    private void heardWhileIdle(
+            ServiceState service, Ownership ownership, String node, String named, boolean gratuitous, long now) {
+        if (ownership.heard(node, named, named.equals(context.node), gratuitous, now)) {
+            due.add(service.name);
+        }
+    }
+
+    private void reportSplitBrain(ServiceState service, Ownership ownership, String node) {
+        Long diedAt = context.neighbors.statusSince(node);
+        if (context.neighbors.status(node) == Status.DEAD
+                && service.winner.equals(context.node)
+                && node.equals(ownership.replier())
+                && !diedAt.equals(splitBrainsReported.put(node, diedAt))) {
+            context.notices.accept(new Notice.SplitBrainAvoided(service.name, ownership.target(), node));
+        }
+    }
+
+    /** Records that a host that is not a speaker uses an IP that must then not be announced. */
+    public void occupied(IpAddress ip) {
+        forEach(ip, (service, ownership) -> {
+            ownership.occupied();
+            due.add(service.name);
+        });
+    }
+
+    /** Delivers the probe results and timeouts. Returns the Services that have to be evaluated again. */
+    public Set<String> conclude(long now) {
+        for (ProbeResult result : context.prober.conclude(now)) {
+            switch (result) {
+                case ProbeResult.IpSilent(String node, Target target) -> silent(node, target, now);
+                case ProbeResult.NodeSilent(String node, String _) -> forEachInvolving(Set.of(node), due::add);
+                case ProbeResult.Reconnected(String node, String interfaceName) ->
+                    reconnected(node, interfaceName, now);
+                case ProbeResult.PathChanged(String interfaceName, List<String> silentNodes) -> {
+                    context.notices.accept(new Notice.PathChanged(interfaceName, silentNodes));
+                    forEachInvolving(Set.of(context.node), due::add);
+                }
+            }
+        }
+        forEachInvolving(context.standIns.conclude(now), due::add);
+        while (!timers.isEmpty() && timers.peek().at <= now) {
+            Timer timer = timers.remove();
+            ServiceState service = services.get(timer.service);
+            if (service != null && service.dueAt == timer.at) {
+                service.dueAt = Ownership.NEVER;
+                due.add(timer.service);
+            }
+        }
+        Set<String> taken = due.isEmpty() ? Set.of() : new LinkedHashSet<>(due);
+        due.clear();
+        return taken;
+    }
+
+    private void silent(String node, Target target, long now) {
+        forEach(target.ip(), (service, ownership) -> {
+            if (ownership.interfaceName.equals(target.interfaceName())
+                    && situations
+                            .apply(service, now)
+                            .filter(current -> ownership.silent(current, node))
+                            .isPresent()) {
+                due.add(service.name);
+            }
+        });
+    }
+
+    private void reconnected(String node, String interfaceName, long now) {
+        for (ServiceState service : services.values()) {
+            if (service.isHeld()) {
+                situations
+                        .apply(service, now)
+                        .ifPresent(situation -> service.ownerships.stream()
+                                .filter(ownership -> ownership.interfaceName.equals(interfaceName))
+                                .forEach(ownership -> ownership.reconnected(situation, node)));
+                due.add(service.name);
+            }
+        }
+        refreshNeeded = true;
+    }
+
+    /** Starts the audits that are due. Call it after the Services have been evaluated. */
+    public void audit(long now) {
+        boolean hasUnknownSpeakers = !context.group.peers().keySet().containsAll(context.speakerNodes);
+        boolean enabled = context.mayTakeOver && !context.leaving && context.group.phase() != Group.Phase.OFF;
+        auditor.tick(
+                enabled ? interfacesInUse.keySet() : Set.of(),
+                context.elections.rules().keepsTakenOverIps(),
+                hasUnknownSpeakers,
+                now);
+    }
+
+    /** Returns whether all IPs should be claimed again, because clients may have learned another node's MAC address. */
+    public boolean takeRefresh() {
+        boolean needed = refreshNeeded;
+        refreshNeeded = false;
+        return needed;
+    }
+
+    /** Returns the IPs to claim again because another speaker claims them. */
+    public List<IpAddress> takeDefenses() {
+        List<IpAddress> taken = List.copyOf(context.defenses);
+        context.defenses.clear();
+        return taken;
+    }
+
+    /** Returns the claims to send by unicast to speakers that have won an IP from this one. */
+    public List<ProbeRequest> takeNotifications() {
+        List<ProbeRequest> taken = List.copyOf(context.notifications);
+        context.notifications.clear();
+        return taken;
+    }
+
+    /** Returns whether this speaker is still checking who announces an IP for which it ranks first. */
+    public boolean isDiscovering() {
+        return services.values().stream()
+                .flatMap(service -> service.ownerships.stream())
+                .anyMatch(ownership -> ownership.replier().equals(Ownership.UNKNOWN));
+    }
+
+    /** Passes on every Service that one of the nodes announces or is expected to announce. */
+    public void forEachInvolving(Set<String> nodes, Consumer<String> action) {
+        if (!nodes.isEmpty()) {
+            services.forEach((name, service) -> {
+                if (service.involves(nodes)) {
+                    action.accept(name);
+                }
+            });
+        }
+    }
+
+    /** Passes on the name of every known Service. */
+    public void forEachService(Consumer<String> action) {
+        services.keySet().forEach(action);
+    }
+
+    private void forEach(IpAddress ip, BiConsumer<ServiceState, Ownership> action) {
+        for (String name : sharers.inOrder(ip)) {
+            ServiceState service = services.get(name);
+            if (service != null) {
+                service.ownerships(ip).forEach(ownership -> action.accept(service, ownership));
+            }
+        }
+    }
+
+    /** Returns when {@link #conclude} or {@link #audit} has work next. */
+    public long nextDue(long now) {
+        long next = Math.min(auditor.nextDue(), Math.min(context.prober.nextDue(now), context.standIns.nextDue(now)));
+        next = context.elections.rules().standsIn() ? Math.min(next, context.standIns.nextTest()) : next;
+        return timers.isEmpty() ? next : Math.min(next, timers.peek().at);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.layer2.probe.Neighbors;
+import dev.metallbj.speaker.layer2.probe.ProbeRequest;
+import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.standin.StandIns;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The state that the evaluations of all Services share. Owned by the announcer's loop thread. */
+final class PlanningContext {
+    final String node;
+    final ClusterView cluster;
+    final Elections elections;
+    final Neighbors neighbors;
+    final Prober prober;
+    final StandIns standIns;
+    final Consumer<Notice> notices;
+
+    /** IPs to claim again because another speaker claims them. */
+    final Set<IpAddress> defenses = new HashSet<>();
+
+    /** Claims to send by unicast to the speaker that has won an IP, which makes it claim the IP again. */
+    final List<ProbeRequest> notifications = new ArrayList<>();
+
+    /** This speaker's API revision at its latest contest. */
+    long contestRevision;
+
+    Group group = Group.OFF;
+    OpenInterfaces open = OpenInterfaces.NONE;
+
+    /** False while this speaker is joining the group. It then takes no IPs, and keeps those that it has. */
+    boolean mayTakeOver = true;
+
+    boolean leaving;
+
+    /** Whether another speaker will follow this one on its node. */
+    boolean replaced;
+
+    /** The nodes that have a speaker Pod, other than this one. */
+    Set<String> speakerNodes = Set.of();
+
+    private Optional<Boolean> mayHaveTakenOverIps = Optional.empty();
+
+    PlanningContext(
+            String node,
+            ClusterView cluster,
+            Neighbors neighbors,
+            Prober prober,
+            StandIns standIns,
+            Consumer<Notice> notices) {
+        this.node = node;
+        this.cluster = cluster;
+        this.elections = new Elections(cluster);
+        this.neighbors = neighbors;
+        this.prober = prober;
+        this.standIns = standIns;
+        this.notices = notices;
+    }
+
+    /** Applies a change of the group or of the speaker Pods. */
+    void follow(Group current) {
+        group = current;
+        speakerNodes = cluster.speakerPods().stream()
+                .map(SpeakerPod::node)
+                .filter(name -> !name.equals(node))
+                .collect(Collectors.toSet());
+        mayHaveTakenOverIps = Optional.empty();
+    }
+
+    /** Returns whether any other speaker may announce IPs that it took over. One that gossip cannot reach always may. */
+    boolean mayHaveTakenOverIps() {
+        if (mayHaveTakenOverIps.isEmpty()) {
+            mayHaveTakenOverIps = Optional.of(!speakerNodes.stream().allMatch(neighbors::isLive)
+                    || group.live().stream().anyMatch(this::hasTakenOverIps));
+        }
+        return mayHaveTakenOverIps.orElseThrow();
+    }
+
+    /** Returns whether the node announces IPs that it took over, or knows home nodes that this speaker has not read. */
+    boolean hasTakenOverIps(String other) {
+        return neighbors
+                .meta(other)
+                .filter(meta -> meta.takeovers().holdsIps()
+                        || meta.homes().seen() > cluster.revisions().homes())
+                .isPresent();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.metallbj.speaker.layer2.packet;
+
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
+
+/** Replies to ARP requests (RFC 826; behaviour 6.1). */
+public final class ArpResponder implements Responder {
+    private final String interfaceName;
+    private final long mac;
+
+    /**
+     * @param interfaceName the interface's name, as used in advertisements
+     * @param mac the interface's MAC address
+     */
+    public ArpResponder(String interfaceName, MacAddress mac) {
+        this.interfaceName = interfaceName;
+        this.mac = mac.bits();
+    }
+
+    @Override
+    public String interfaceName() {
+        return interfaceName;
+    }
+
+    @Override
+    public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
+        ArpFormat format = ArpFormat.of(frame, length);
+        if (format != ArpFormat.VALID) {
+            return Verdict.ofUnreadable(format);
+        }
+        Verdict verdict = judge(frame, announced);
+        if (verdict == Verdict.ANSWER) {
+            ArpWriter.reply(reply, frame, announced.mac(ArpView.targetIp(frame), interfaceName, mac));
+            EthernetFrame.writeSource(reply, mac);
+        }
+        return verdict;
+    }
+
+    @Override
+    public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
+        // A frame that another host sends on behalf of this interface is a claim too.
+        if (ArpFormat.of(frame, length) != ArpFormat.VALID || EthernetFrame.source(frame) == mac) {
+            return false;
+        }
+        int operation = ArpView.operation(frame);
+        int sender = ArpView.senderIp(frame);
+        return (operation == ArpView.REQUEST || operation == ArpView.REPLY)
+                && sender != 0
+                && (announced.watches(sender) || ArpView.isGratuitous(frame) || isProbeReply(frame));
+    }
+
+    private static boolean isProbeReply(byte[] frame) {
+        return ArpView.operation(frame) == ArpView.REPLY && ArpView.targetIp(frame) == 0;
+    }
+
+    @Override
+    public int replyLength() {
+        return EthernetFrame.MIN_LENGTH;
+    }
+
+    private Verdict judge(byte[] frame, AnnouncedAddresses announced) {
+        if (isOwn(frame)) {
+            return Verdict.OWN_FRAME;
+        }
+        if (ArpView.operation(frame) != ArpView.REQUEST) {
+            return Verdict.NOT_A_REQUEST;
+        }
+        // Kernels send a unicast request before a cache entry expires.
+        long destination = EthernetFrame.destination(frame);
+        if (destination != mac && destination != MacAddress.BROADCAST.bits()) {
+            return Verdict.OTHER_DESTINATION;
+        }
+        if (ArpView.isGratuitous(frame)) {
+            return Verdict.GRATUITOUS;
+        }
+        if (destination == mac
+                && ArpView.senderIp(frame) == 0
+                && ArpView.targetIp(frame) == LivenessProbe.TARGET.v4Bits()) {
+            return Verdict.ANSWER;
+        }
+        Presence presence = announced.presence(ArpView.targetIp(frame), interfaceName);
+        return switch (presence) {
+            case HERE -> Verdict.ANSWER;
+            case ELSEWHERE -> Verdict.OTHER_INTERFACE;
+            case NOWHERE -> Verdict.NOT_ANNOUNCED;
+        };
+    }
+
+    private boolean isOwn(byte[] frame) {
+        return EthernetFrame.source(frame) == mac || ArpView.senderMac(frame) == mac;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.metallbj.speaker.layer2.packet;
+
+/**
+ * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
+ *
+ * <p>The frame must be {@link ArpFormat#VALID} according to {@link ArpFormat#of}. Any other frame gives meaningless
+ * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
+ */
+public final class ArpView {
+    /** The operation code of a request. */
+    public static final int REQUEST = 1;
+
+    /** The operation code of a reply. */
+    public static final int REPLY = 2;
+
+    static final int HARDWARE_ETHERNET = 1;
+    static final int PROTOCOL_IPV4 = 0x0800;
+    static final int LENGTHS_6_AND_4 = 0x0604;
+
+    // Offsets from the start of the Ethernet header.
+    static final int HARDWARE_TYPE = EthernetFrame.HEADER_LENGTH;
+    static final int PROTOCOL_TYPE = HARDWARE_TYPE + 2;
+    static final int ADDRESS_LENGTHS = HARDWARE_TYPE + 4;
+    static final int OPERATION = HARDWARE_TYPE + 6;
+    static final int SENDER_MAC = HARDWARE_TYPE + 8;
+    static final int SENDER_IP = HARDWARE_TYPE + 14;
+    static final int TARGET_MAC = HARDWARE_TYPE + 18;
+    static final int TARGET_IP = HARDWARE_TYPE + 24;
+    static final int END = HARDWARE_TYPE + 28;
+
+    private ArpView() {}
+
+    /** Returns the operation code, 0 to 65535: {@link #REQUEST}, {@link #REPLY}, or another one from RFC 5494. */
+    public static int operation(byte[] frame) {
+        return NetworkOrder.readU16(frame, OPERATION);
+    }
+
+    /** The 48 bits of the sender hardware address, as in {@link MacAddress#bits}. */
+    public static long senderMac(byte[] frame) {
+        return NetworkOrder.readU48(frame, SENDER_MAC);
+    }
+
+    /** The four bytes of the sender protocol address in network order; 0 in a probe (RFC 5227 section 2.1.1). */
+    public static int senderIp(byte[] frame) {
+        return NetworkOrder.readU32(frame, SENDER_IP);
+    }
+
+    /** The 48 bits of the target hardware address, which is ignored in a request. */
+    public static long targetMac(byte[] frame) {
+        return NetworkOrder.readU48(frame, TARGET_MAC);
+    }
+
+    /** The four bytes of the target protocol address in network order. */
+    public static int targetIp(byte[] frame) {
+        return NetworkOrder.readU32(frame, TARGET_IP);
+    }
+
+    /** Returns whether the packet is gratuitous: its sender and target addresses are equal and not 0.0.0.0. */
+    public static boolean isGratuitous(byte[] frame) {
+        int sender = senderIp(frame);
+        return sender != 0 && sender == targetIp(frame);
+    }
+}

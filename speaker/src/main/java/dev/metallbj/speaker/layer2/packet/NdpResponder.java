@@ -1,0 +1,100 @@
+package dev.metallbj.speaker.layer2.packet;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
+
+/**
+ * Replies to neighbor solicitations, including unicast ones and those for duplicate address detection (RFC 4861 section
+ * 7.2.4; behaviour 6.1).
+ */
+public final class NdpResponder implements Responder {
+    private static final int IPV6_GROUP = 0x3333; // RFC 2464 section 7
+
+    private final String interfaceName;
+    private final long mac;
+    private final long sourceHigh;
+    private final long sourceLow;
+
+    /**
+     * @param interfaceName the interface's name, as used in advertisements
+     * @param mac the interface's MAC address
+     * @param linkLocal the interface's link-local address, which is the source of replies
+     */
+    public NdpResponder(String interfaceName, MacAddress mac, IpAddress linkLocal) {
+        this.interfaceName = interfaceName;
+        this.mac = mac.bits();
+        this.sourceHigh = linkLocal.high();
+        this.sourceLow = linkLocal.low();
+    }
+
+    @Override
+    public String interfaceName() {
+        return interfaceName;
+    }
+
+    @Override
+    public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
+        NdpFormat format = NdpFormat.of(frame, length);
+        if (format != NdpFormat.VALID) {
+            return Verdict.ofUnreadable(format);
+        }
+        Verdict verdict = judge(frame, announced);
+        if (verdict == Verdict.ANSWER) {
+            long said = announced.mac(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName, mac);
+            NdpWriter.answer(reply, frame, asker(frame), sourceHigh, sourceLow, said);
+            EthernetFrame.writeSource(reply, mac);
+        }
+        return verdict;
+    }
+
+    @Override
+    public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
+        // A frame that another host sends on behalf of this interface is a claim too.
+        if (NdpFormat.of(frame, length) != NdpFormat.VALID || EthernetFrame.source(frame) == mac) {
+            return false;
+        }
+        return NdpView.type(frame) == NdpView.ADVERTISEMENT
+                || NdpView.isFromNobody(frame)
+                        && announced.watches(NdpView.targetHigh(frame), NdpView.targetLow(frame));
+    }
+
+    @Override
+    public int replyLength() {
+        return NdpWriter.LENGTH;
+    }
+
+    private Verdict judge(byte[] frame, AnnouncedAddresses announced) {
+        if (isOwn(frame)) {
+            return Verdict.OWN_FRAME;
+        }
+        if (NdpView.type(frame) != NdpView.SOLICITATION) {
+            return Verdict.NOT_A_REQUEST;
+        }
+        if (!isForUs(frame)) {
+            return Verdict.OTHER_DESTINATION;
+        }
+        Presence presence = announced.presence(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName);
+        return switch (presence) {
+            case HERE -> asker(frame) == NdpView.NONE ? Verdict.NO_LINK_LAYER_ADDRESS : Verdict.ANSWER;
+            case ELSEWHERE -> Verdict.OTHER_INTERFACE;
+            case NOWHERE -> Verdict.NOT_ANNOUNCED;
+        };
+    }
+
+    // Kernels send a unicast solicitation before a cache entry expires.
+    private boolean isForUs(byte[] frame) {
+        long destination = EthernetFrame.destination(frame);
+        return destination == mac || destination >>> 32 == IPV6_GROUP;
+    }
+
+    /** Returns the source link-layer address, or the Ethernet source if a unicast solicitation omits that option. */
+    private long asker(byte[] frame) {
+        long said = NdpView.linkLayerAddress(frame);
+        boolean mayLeaveItOut = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;
+        return said == NdpView.NONE && mayLeaveItOut ? EthernetFrame.source(frame) : said;
+    }
+
+    private boolean isOwn(byte[] frame) {
+        return EthernetFrame.source(frame) == mac || NdpView.linkLayerAddress(frame) == mac;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.metallbj.speaker.layer2.probe;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tracks hosts that are not speakers and use an IP that this node announces (behaviour 7.4, based on RFC 5227 and RFC
+ * 4862). They are detected by their claims, and by a broadcast probe two seconds after an IP is first announced on an
+ * interface. A conflict lasts as long as the host replies.
+ */
+public final class AddressConflictTracker {
+    /** By this time, the previous owner has handed over. */
+    static final long FIRST_PROBE = Duration.ofSeconds(2).toNanos();
+
+    /** How often the IP is probed during a conflict. */
+    static final long AGAIN = Duration.ofSeconds(5).toNanos();
+
+    /** Covers two unanswered probes, plus delays from the rate limit. */
+    static final long OVER = Duration.ofSeconds(14).toNanos();
+
+    /** RFC 5227 section 2.4 (c): DEFEND_INTERVAL. */
+    static final long DEFEND_PAUSE = Duration.ofSeconds(10).toNanos();
+
+    /** Limits the number of conflicts, because a fabric that replies for everything causes one for each IP. */
+    private static final int MAX_CONFLICTS = 1_000;
+
+    private static final int MOST_MACS = 8;
+    private static final long BUDGET_PAUSE = Duration.ofMillis(20).toNanos();
+
+    private static final class Conflict {
+        final Set<MacAddress> macs = new LinkedHashSet<>();
+        final Set<String> interfaces = new HashSet<>();
+        long heardAt;
+        long nextProbe;
+        long nextDefence = Long.MIN_VALUE;
+    }
+
+    // Insertion order is also due order, because all probes have the same delay.
+    private final Map<Target, Long> probes = new LinkedHashMap<>();
+    private final Map<IpAddress, Conflict> conflicts = new LinkedHashMap<>();
+
+    /** Records that the IP is now announced on the interface. */
+    public void announced(Target target, long now) {
+        probes.putIfAbsent(target, now + FIRST_PROBE);
+    }
+
+    /** Records that the IP is no longer announced on the interface. */
+    public void withdrawn(Target target) {
+        probes.remove(target);
+    }
+
+    /** Discards an IP that this node no longer uses. Returns whether it had a conflict. */
+    public boolean forget(IpAddress ip) {
+        return conflicts.remove(ip) != null;
+    }
+
+    /** Cancels all probes and discards all conflicts. Returns the IPs that had one. */
+    public Set<IpAddress> clear() {
+        Set<IpAddress> had = Set.copyOf(conflicts.keySet());
+        conflicts.clear();
+        probes.clear();
+        return had;
+    }
+
+    /**
+     * Records a claim or reply from a host that is not a speaker.
+     *
+     * @return whether the conflict or the host is new
+     */
+    public boolean claimed(Target target, MacAddress mac, long now) {
+        Conflict conflict = conflicts.get(target.ip());
+        if (conflict == null) {
+            if (conflicts.size() == MAX_CONFLICTS) {
+                return false;
+            }
+            conflict = new Conflict();
+            conflict.nextProbe = now + AGAIN;
+            conflicts.put(target.ip(), conflict);
+        }
+        conflict.heardAt = now;
+        conflict.interfaces.add(target.interfaceName());
+        return conflict.macs.size() < MOST_MACS && conflict.macs.add(mac);
+    }
+
+    /** Returns whether another host currently uses the IP. */
+    public boolean isContested(IpAddress ip) {
+        return conflicts.containsKey(ip);
+    }
+
+    /** Returns whether to defend the IP now, which is true at most once in ten seconds. */
+    public boolean takeDefence(IpAddress ip, long now) {
+        Conflict conflict = conflicts.get(ip);
+        if (conflict == null || conflict.nextDefence > now) {
+            return false;
+        }
+        conflict.nextDefence = now + DEFEND_PAUSE;
+        return true;
+    }
+
+    /** Ends the conflicts whose hosts have fallen silent. Returns their IPs. */
+    public Set<IpAddress> conclude(long now) {
+        Set<IpAddress> over = Set.of();
+        for (Iterator<Map.Entry<IpAddress, Conflict>> all = conflicts.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<IpAddress, Conflict> one = all.next();
+            if (now - one.getValue().heardAt >= OVER) {
+                over = over.isEmpty() ? new HashSet<>() : over;
+                over.add(one.getKey());
+                all.remove();
+            }
+        }
+        return over;
+    }
+
+    /** Returns the broadcast probes to send now. */
+    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
+        List<ProbeRequest> questions = new ArrayList<>();
+        conflicts.forEach((ip, conflict) -> {
+            if (conflict.nextProbe <= now) {
+                conflict.nextProbe = now + AGAIN;
+                for (String one : conflict.interfaces) {
+                    add(new Target(ip, one), budget, now, questions);
+                }
+            }
+        });
+        for (Iterator<Map.Entry<Target, Long>> all = probes.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<Target, Long> one = all.next();
+            if (one.getValue() > now || !add(one.getKey(), budget, now, questions)) {
+                break;
+            }
+            all.remove();
+        }
+        return questions;
+    }
+
+    private static boolean add(Target target, ProbeRateLimiter budget, long now, List<ProbeRequest> questions) {
+        return budget.take(target.interfaceName(), 1, Purpose.BACKGROUND, now)
+                && questions.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
+    }
+
+    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
+    public long nextDue(long now) {
+        long next = Prober.NEVER;
+        for (long due : probes.values()) {
+            next = Math.max(due, now + BUDGET_PAUSE); // The first entry is the earliest.
+            break;
+        }
+        for (Conflict conflict : conflicts.values()) {
+            next = Math.min(next, Math.min(conflict.nextProbe, conflict.heardAt + OVER));
+        }
+        return next;
+    }
+}

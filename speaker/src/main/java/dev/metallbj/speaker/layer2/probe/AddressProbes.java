@@ -1,0 +1,128 @@
+package dev.metallbj.speaker.layer2.probe;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Probes new IPs for conflicts before they are announced, three times within 150 ms (behaviour 7.4,
+ * {@code --on-conflict refuse}).
+ */
+public final class AddressProbes {
+    /** The longest that a Service waits when probes are rate limited. The background probe follows in any case. */
+    private static final long MAX_WAIT = Duration.ofMillis(400).toNanos();
+
+    private static final long BUDGET_PAUSE = Duration.ofMillis(5).toNanos();
+
+    private static final class Probe {
+        final long endsAt;
+        final Set<String> services = new HashSet<>();
+        final Map<Target, ProbeRound> rounds = new LinkedHashMap<>();
+        boolean isOver;
+
+        Probe(long endsAt) {
+            this.endsAt = endsAt;
+        }
+
+        boolean isOver(long now) {
+            return now >= endsAt || rounds.values().stream().allMatch(round -> round.isOver(now));
+        }
+    }
+
+    private final Map<IpAddress, Probe> probes = new LinkedHashMap<>();
+
+    /**
+     * Returns whether the IP has been probed and is free. Starts the probe if necessary.
+     *
+     * @param service the Service that waits for the result
+     * @param interfaces the interfaces on which the IP would be announced
+     */
+    public boolean admits(IpAddress ip, String service, Set<String> interfaces, long now) {
+        if (interfaces.isEmpty()) {
+            return true;
+        }
+        Probe probe = probes.computeIfAbsent(ip, _ -> begin(ip, interfaces, now));
+        probe.services.add(service);
+        return probe.isOver;
+    }
+
+    private Probe begin(IpAddress ip, Set<String> interfaces, long now) {
+        Probe probe = new Probe(now + MAX_WAIT);
+        for (String one : interfaces) {
+            probe.rounds.put(new Target(ip, one), new ProbeRound(now));
+        }
+        return probe;
+    }
+
+    /** Returns the Services that wait for the IP. */
+    public Set<String> waiting(IpAddress ip) {
+        Probe probe = probes.get(ip);
+        return probe == null || probe.isOver ? Set.of() : Set.copyOf(probe.services);
+    }
+
+    /** Removes the Service from all probes. */
+    public void release(String service) {
+        if (!probes.isEmpty()) {
+            probes.values().forEach(probe -> probe.services.remove(service));
+            probes.values().removeIf(probe -> probe.services.isEmpty());
+        }
+    }
+
+    /** Ends the probes that have timed out. Returns the Services that waited for them. */
+    public Set<String> conclude(long now) {
+        Set<String> concerned = Set.of();
+        for (Probe probe : probes.values()) {
+            if (!probe.isOver && probe.isOver(now)) {
+                probe.isOver = true;
+                concerned = concerned.isEmpty() ? new HashSet<>() : concerned;
+                concerned.addAll(probe.services);
+            }
+        }
+        return concerned;
+    }
+
+    /** Returns the broadcast probes to send now. */
+    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
+        List<ProbeRequest> questions = new ArrayList<>();
+        for (Probe probe : probes.values()) {
+            probe.rounds.forEach((target, round) -> {
+                if (!probe.isOver
+                        && round.nextDue() <= now
+                        && budget.take(target.interfaceName(), 1, Purpose.STANDBY, now)
+                        && round.takeQuestion(now)) {
+                    questions.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
+                }
+            });
+        }
+        return questions;
+    }
+
+    /** Adds the IPs for which replies are expected. */
+    public void watched(Set<IpAddress> out) {
+        probes.forEach((ip, probe) -> {
+            if (!probe.isOver) {
+                out.add(ip);
+            }
+        });
+    }
+
+    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
+    public long nextDue(long now) {
+        long next = Prober.NEVER;
+        for (Probe probe : probes.values()) {
+            if (!probe.isOver) {
+                next = Math.min(next, probe.endsAt);
+                for (ProbeRound round : probe.rounds.values()) {
+                    next = Math.min(next, Math.max(round.nextDue(), now + BUDGET_PAUSE));
+                }
+            }
+        }
+        return next;
+    }
+}

@@ -1,0 +1,242 @@
+package dev.metallbj.speaker.layer2.standin;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.link.Link;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the anti-spoofing check, which shows whether a segment's switches forward frames sent on behalf of another node.
+ * Port security, ARP inspection and anti-spoofing filters drop them. The only evidence is another speaker's
+ * acknowledgement. The check runs in advance, every ten minutes, and at the start of each stand-in. A blocked interface
+ * is checked again once a minute.
+ */
+final class SpoofChecker {
+    /** The timeout when clients are waiting and there is no earlier result. */
+    static final long LIMIT = Duration.ofMillis(300).toNanos();
+
+    /** The timeout if the interface has passed before. A speaker with a 100m CPU limit may acknowledge late. */
+    static final long LIMIT_IF_OPEN = Duration.ofMillis(600).toNanos();
+
+    /** The timeout of a periodic check, for which no client waits. */
+    static final long PATIENT_LIMIT = Duration.ofSeconds(3).toNanos();
+
+    private static final long PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long AGAIN = Duration.ofMinutes(10).toNanos();
+    private static final long AGAIN_IF_CLOSED = Duration.ofMinutes(1).toNanos();
+
+    /** The first retry is quick: a new speaker briefly has no witness, and may have to stand in soon. */
+    private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
+
+    private static final long LONGEST_WAIT = Duration.ofSeconds(30).toNanos();
+
+    /** The result for an interface. */
+    enum Passage {
+        /** Not checked yet, or no speaker could have acknowledged the check. */
+        UNKNOWN,
+        OPEN,
+        CLOSED
+    }
+
+    private static final class Segment {
+        final String name;
+        final MacAddress own;
+        Passage passage = Passage.UNKNOWN;
+        List<SpoofCheckFrame> tests = List.of();
+        long endsAt;
+        long nextFrame;
+        long againAt = Long.MIN_VALUE;
+        long wait = FIRST_WAIT;
+
+        /** Whether clients wait for the running check. Its timeout is then too short to be conclusive. */
+        boolean isUrgent;
+
+        boolean isToldClosed;
+
+        Segment(String name, MacAddress own) {
+            this.name = name;
+            this.own = own;
+        }
+    }
+
+    private final Map<String, Segment> segments = new HashMap<>();
+    private final Map<String, Boolean> news = new LinkedHashMap<>();
+    private boolean changed;
+
+    /**
+     * Applies the open interfaces. A reopened interface may be on another switch port, so its result is discarded.
+     *
+     * @param speakers the MAC addresses of the live speakers; silence from any other proves nothing
+     */
+    void follow(Collection<Link> open, Set<MacAddress> speakers) {
+        Set<String> names = new HashSet<>();
+        for (Link link : open) {
+            names.add(link.name());
+            Segment known = segments.get(link.name());
+            if (known == null || !known.own.equals(link.mac())) {
+                forget(segments.put(link.name(), new Segment(link.name(), link.mac())));
+            }
+        }
+        for (String gone : Set.copyOf(segments.keySet())) {
+            if (!names.contains(gone)) {
+                forget(segments.remove(gone));
+            }
+        }
+        for (Segment segment : segments.values()) {
+            if (!segment.tests.isEmpty()) {
+                segment.tests = segment.tests.stream()
+                        .filter(test -> speakers.contains(test.witness()))
+                        .toList();
+            }
+        }
+    }
+
+    private void forget(@Nullable Segment before) {
+        if (before != null && before.isToldClosed) {
+            news.put(before.name, true);
+        }
+    }
+
+    /** Returns the interfaces that have got a conclusive result since the last call, with that result. */
+    Map<String, Boolean> takeNews() {
+        if (news.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Boolean> taken = Map.copyOf(news);
+        news.clear();
+        return taken;
+    }
+
+    Passage of(String interfaceName) {
+        Segment segment = segments.get(interfaceName);
+        return segment == null ? Passage.UNKNOWN : segment.passage;
+    }
+
+    /** Returns whether a check is running on the interface. */
+    boolean isTested(String interfaceName) {
+        Segment segment = segments.get(interfaceName);
+        return segment != null && !segment.tests.isEmpty();
+    }
+
+    /** Returns the interfaces that are due for a periodic check. */
+    List<String> due(long now) {
+        List<String> due = List.of();
+        for (Map.Entry<String, Segment> one : segments.entrySet()) {
+            Segment segment = one.getValue();
+            if (segment.tests.isEmpty() && (segment.againAt == Long.MIN_VALUE || now - segment.againAt >= 0)) {
+                due = due.isEmpty() ? new ArrayList<>() : due;
+                due.add(one.getKey());
+            }
+        }
+        return due;
+    }
+
+    /**
+     * Starts a check, unless one that is at least as urgent is running. An urgent check replaces a periodic one, whose
+     * only witness may be the speaker that is leaving.
+     *
+     * @param mac the MAC address of the node that owns the IP
+     * @param witnesses the speakers on the same segment; nothing happens if there are none
+     * @param isUrgent whether clients are waiting for the result
+     */
+    void test(
+            String interfaceName,
+            IpAddress ip,
+            MacAddress mac,
+            Collection<MacAddress> witnesses,
+            boolean isUrgent,
+            long now) {
+        Segment segment = segments.get(interfaceName);
+        if (segment == null || witnesses.isEmpty() || !segment.tests.isEmpty() && (segment.isUrgent || !isUrgent)) {
+            return;
+        }
+        List<SpoofCheckFrame> tests = new ArrayList<>(witnesses.size());
+        for (MacAddress witness : witnesses) {
+            tests.add(new SpoofCheckFrame(ip, mac, interfaceName, witness));
+        }
+        segment.tests = tests;
+        segment.isUrgent = isUrgent;
+        long limit = segment.passage == Passage.OPEN ? LIMIT_IF_OPEN : LIMIT;
+        segment.endsAt = now + (isUrgent ? limit : PATIENT_LIMIT);
+        segment.nextFrame = now;
+        segment.againAt = now + AGAIN;
+    }
+
+    /** Postpones a check for which there is no witness. */
+    void postpone(String interfaceName, long now) {
+        Segment segment = segments.get(interfaceName);
+        if (segment != null) {
+            segment.againAt = now + segment.wait;
+            segment.wait = Math.min(2 * segment.wait, LONGEST_WAIT);
+        }
+    }
+
+    /** Records that another speaker has received a check from the interface with this MAC address. */
+    void testified(MacAddress station) {
+        for (Segment segment : segments.values()) {
+            if (segment.own.equals(station)) {
+                end(segment, Passage.OPEN);
+            }
+        }
+    }
+
+    /** Ends the checks that have timed out. */
+    void conclude(long now) {
+        for (Segment segment : segments.values()) {
+            if (!segment.tests.isEmpty() && now - segment.endsAt >= 0) {
+                end(segment, Passage.CLOSED);
+                segment.againAt = now + AGAIN_IF_CLOSED;
+            }
+        }
+    }
+
+    private void end(Segment segment, Passage passage) {
+        segment.tests = List.of();
+        changed |= segment.passage != passage;
+        segment.passage = passage;
+        boolean isClosed = passage == Passage.CLOSED;
+        if (isClosed != segment.isToldClosed && !(isClosed && segment.isUrgent)) {
+            segment.isToldClosed = isClosed;
+            news.put(segment.name, !isClosed);
+        }
+    }
+
+    /** Returns whether any interface's result has changed since the last call. */
+    boolean takeChanged() {
+        boolean taken = changed;
+        changed = false;
+        return taken;
+    }
+
+    /** Returns the frames to send now. */
+    List<SpoofCheckFrame> collect(long now) {
+        List<SpoofCheckFrame> frames = List.of();
+        for (Segment segment : segments.values()) {
+            if (!segment.tests.isEmpty() && now - segment.nextFrame >= 0) {
+                segment.nextFrame = now + PAUSE;
+                frames = frames.isEmpty() ? new ArrayList<>() : frames;
+                frames.addAll(segment.tests);
+            }
+        }
+        return frames;
+    }
+
+    /** Returns when this class has work next. */
+    long nextDue() {
+        long next = Long.MAX_VALUE;
+        for (Segment segment : segments.values()) {
+            next = Math.min(
+                    next, segment.tests.isEmpty() ? segment.againAt : Math.min(segment.nextFrame, segment.endsAt));
+        }
+        return next;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.metallbj.speaker.layer2.standin;
+
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.util.Map;
+
+/**
+ * The node on whose behalf this speaker replies for an IP. Immutable.
+ *
+ * @param node the node that owns the IP and whose speaker is down
+ * @param macs its MAC addresses, by the interface of this node that is on the same segment
+ */
+public record StandIn(String node, Map<String, MacAddress> macs) {
+    public StandIn {
+        macs = Map.copyOf(macs);
+    }
+
+    /**
+     * Returns the MAC address to reply with on an interface, as in {@link MacAddress#bits}. Does not allocate.
+     *
+     * @param own the interface's own address. It is used where the other node is unreachable, so that this node takes
+     *     the traffic
+     */
+    public long mac(String interfaceName, long own) {
+        MacAddress mac = macs.get(interfaceName);
+        return mac == null ? own : mac.bits();
+    }
+}

@@ -1,0 +1,204 @@
+package dev.metallbj.speaker.layer2.table;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.standin.StandIn;
+import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tracks which Services hold each IP. A shared IP is announced as long as any Service holds it, on the interfaces of
+ * all its holders. Owned by the announcer's loop thread.
+ */
+public final class AddressTable {
+    /** How one Service announces an IP. */
+    private record Holder(Interfaces interfaces, boolean owner, Optional<StandIn> standIn) {
+        Optional<String> nodeIfOther() {
+            return standIn.map(StandIn::node);
+        }
+    }
+
+    private static final class Entry {
+        final AddressCounters counters;
+        final OwnerChange ownerChange = new OwnerChange();
+        Map<String, Holder> holders = Map.of();
+        Announcement announcement;
+
+        Entry(IpAddress ip, AddressCounters counters) {
+            this.counters = counters;
+            this.announcement = new Announcement(ip, Interfaces.NONE, false, counters);
+        }
+
+        /** Returns the interfaces on which claims are sent. */
+        Interfaces claimedOn() {
+            return announcement.owned() ? announcement.interfaces() : Interfaces.NONE;
+        }
+    }
+
+    /**
+     * A change in how an IP is replied for or claimed.
+     *
+     * @param before the interfaces on which it was claimed on behalf of the same node
+     * @param after the interfaces on which it is claimed now
+     * @param isKnown whether clients already have the right MAC address, as during a stand-in. One claim is then
+     *     enough, to inform that node's speaker
+     */
+    public record Change(IpAddress ip, Interfaces before, Interfaces after, boolean isKnown) {}
+
+    private record Before(Interfaces answeredOn, Interfaces claimedOn, Optional<StandIn> standIn) {
+        static final Before NOTHING = new Before(Interfaces.NONE, Interfaces.NONE, Optional.empty());
+
+        static Before of(Entry entry) {
+            return new Before(entry.announcement.interfaces(), entry.claimedOn(), entry.announcement.standIn());
+        }
+
+        /** Returns the interfaces on which the later state claims the IP with the same MAC address. */
+        Interfaces claimedLike(Before after) {
+            return standIn.equals(after.standIn) ? claimedOn : Interfaces.NONE;
+        }
+    }
+
+    private final AnnounceMetrics metrics;
+    private final Map<IpAddress, Entry> entries = new HashMap<>();
+    private final Map<IpAddress, Before> before = new LinkedHashMap<>();
+    private final List<OwnerChange> takenOver = new ArrayList<>();
+
+    public AddressTable(AnnounceMetrics metrics) {
+        this.metrics = metrics;
+    }
+
+    /**
+     * Records that the Service announces the IP on these interfaces, replacing its previous entry.
+     *
+     * @param claimed false while another node should take over
+     * @param standIn the node on whose behalf this one replies, if any
+     */
+    void hold(IpAddress ip, String service, Interfaces interfaces, boolean claimed, Optional<StandIn> standIn) {
+        Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
+        Map<String, Holder> holders = new HashMap<>(entry.holders);
+        Holder was = holders.put(service, new Holder(interfaces, claimed, standIn));
+        update(ip, entry, holders);
+        if (was != null && !was.nodeIfOther().equals(standIn.map(StandIn::node))) {
+            metrics.withdrawn(service, ip, was.nodeIfOther());
+        }
+        metrics.announced(service, ip, standIn.map(StandIn::node));
+    }
+
+    /** Records that a live node replies for the IP until it sees this node's claim. Call it before {@link #hold}. */
+    void expectPreviousOwner(IpAddress ip) {
+        Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
+        if (entry.holders.isEmpty()) {
+            takenOver.add(entry.ownerChange);
+        }
+    }
+
+    /** Returns the Services for which this node replies for the IP, including those that it is releasing. */
+    public Set<String> holders(IpAddress ip) {
+        Entry entry = entries.get(ip);
+        return entry == null ? Set.of() : Set.copyOf(entry.holders.keySet());
+    }
+
+    /** Removes the Service's entry for the IP, if there is one. */
+    void release(IpAddress ip, String service) {
+        Entry entry = entries.get(ip);
+        if (entry == null || !entry.holders.containsKey(service)) {
+            return;
+        }
+        Map<String, Holder> holders = new HashMap<>(entry.holders);
+        Holder was = holders.remove(service);
+        update(ip, entry, holders);
+        metrics.withdrawn(service, ip, was == null ? Optional.empty() : was.nodeIfOther());
+        if (holders.isEmpty()) {
+            entries.remove(ip);
+            metrics.forget(ip);
+        }
+    }
+
+    /**
+     * Returns the net changes since the last call. An IP released and held again on the same interfaces is unchanged.
+     */
+    public List<Change> takeChanges() {
+        List<Change> changes = new ArrayList<>();
+        before.forEach((ip, was) -> {
+            Entry entry = entries.get(ip);
+            Before is = entry == null ? Before.NOTHING : Before.of(entry);
+            if (!is.equals(was)) {
+                boolean isKnown =
+                        is.standIn.isPresent() || was.standIn.isEmpty() && was.answeredOn.equals(is.answeredOn);
+                changes.add(new Change(ip, was.claimedLike(is), is.claimedOn, isKnown));
+            }
+        });
+        before.clear();
+        return changes;
+    }
+
+    /**
+     * Records the moment of publication, from which this node replies for the IPs that it took over.
+     *
+     * @param nanos monotonic nanoseconds
+     * @param millis the same moment in epoch milliseconds, the clock of captured frames
+     */
+    public void publishing(long nanos, long millis) {
+        for (OwnerChange ownerChange : takenOver) {
+            ownerChange.takenOver(nanos, millis);
+        }
+        takenOver.clear();
+    }
+
+    /** Returns the announcement of every held IP. */
+    public List<Announcement> announcements() {
+        List<Announcement> all = new ArrayList<>(entries.size());
+        for (Entry entry : entries.values()) {
+            all.add(entry.announcement);
+        }
+        return all;
+    }
+
+    /** Returns every held IP. */
+    public List<IpAddress> addresses() {
+        return List.copyOf(entries.keySet());
+    }
+
+    /** Returns the IP's announcement, if it is held. */
+    public Optional<Announcement> announcement(IpAddress ip) {
+        Entry entry = entries.get(ip);
+        return entry == null ? Optional.empty() : Optional.of(entry.announcement);
+    }
+
+    /** Returns the IPs that are claimed on the interface, which excludes those being released. */
+    public List<IpAddress> ownedOn(String interfaceName) {
+        List<IpAddress> owned = new ArrayList<>();
+        for (Entry entry : entries.values()) {
+            if (entry.claimedOn().contains(interfaceName)) {
+                owned.add(entry.announcement.ip());
+            }
+        }
+        return owned;
+    }
+
+    /** Returns the number of held IPs. */
+    public int size() {
+        return entries.size();
+    }
+
+    private void update(IpAddress ip, Entry entry, Map<String, Holder> holders) {
+        before.putIfAbsent(ip, Before.of(entry));
+        entry.holders = Map.copyOf(holders); // Kept compact, because nearly every IP has one holder.
+        Interfaces union = Interfaces.NONE;
+        boolean owned = false;
+        Optional<StandIn> standIn = Optional.empty();
+        for (Holder holder : holders.values()) {
+            union = union.union(holder.interfaces);
+            owned |= holder.owner;
+            standIn = standIn.or(holder::standIn);
+        }
+        entry.announcement = new Announcement(ip, union, owned, entry.counters, entry.ownerChange, standIn);
+    }
+}

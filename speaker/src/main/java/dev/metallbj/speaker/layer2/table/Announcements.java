@@ -1,0 +1,259 @@
+package dev.metallbj.speaker.layer2.table;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.runtime.metrics.Counter;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
+import dev.metallbj.speaker.layer2.packet.Ipv4Map;
+import dev.metallbj.speaker.layer2.packet.Ipv6Map;
+import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
+public final class Announcements implements AnnouncedAddresses {
+    // Returned instead of null for an IP that is not announced. Its counters are unregistered and never scraped.
+    private static final Announcement NOBODY = nobody();
+
+    private static final Ipv6Map<Announcement> NO_IPV6 = new Ipv6Map<>(Map.of());
+
+    private final Ipv4Map<Announcement> byIp;
+    private final Ipv6Map<Announcement> byIpv6;
+
+    /** The IPs that this node watches without announcing them. Their claims are processed too. */
+    private final Asked asked;
+
+    private final Validity validity;
+
+    private Announcements(Ipv4Map<Announcement> byIp, Ipv6Map<Announcement> byIpv6, Asked asked, Validity validity) {
+        this.byIp = byIp;
+        this.byIpv6 = byIpv6;
+        this.asked = asked;
+        this.validity = validity;
+    }
+
+    private record Asked(Ipv4Map<IpAddress> v4, Ipv6Map<IpAddress> v6) {
+        static final Asked NOTHING = new Asked(new Ipv4Map<>(Map.of()), new Ipv6Map<>(Map.of()));
+
+        static Asked of(Set<IpAddress> ips) {
+            if (ips.isEmpty()) {
+                return NOTHING;
+            }
+            Map<Integer, IpAddress> v4 = new HashMap<>();
+            Map<IpAddress, IpAddress> v6 = new HashMap<>();
+            for (IpAddress ip : ips) {
+                switch (ip.family()) {
+                    case IPV4 -> v4.put(ip.v4Bits(), ip);
+                    case IPV6 -> v6.put(ip, ip);
+                }
+            }
+            return new Asked(new Ipv4Map<>(v4), new Ipv6Map<>(v6));
+        }
+    }
+
+    /**
+     * Limits when, and for which frames, a snapshot may be used (behaviour 6.7).
+     *
+     * @param turnNanos the loop's last iteration, in monotonic nanoseconds. If the process has been paused since
+     *     ({@link PauseDetector}), the snapshot is not used for replies
+     * @param notBefore the end of the last pause in epoch milliseconds, or {@link Long#MIN_VALUE}. Frames captured
+     *     before it get no reply
+     * @param closedInterface an interface on which the speaker must not reply even if it is up; empty if there is none
+     */
+    public record Validity(long turnNanos, long notBefore, String closedInterface) {
+        /** Returns an unrestricted validity that starts at the given iteration. */
+        public static Validity at(long turnNanos) {
+            return new Validity(turnNanos, Long.MIN_VALUE, "");
+        }
+    }
+
+    /**
+     * Returns an empty snapshot.
+     *
+     * @param turnNanos as in {@link #turnNanos}
+     */
+    public static Announcements none(long turnNanos) {
+        return new Announcements(new Ipv4Map<>(Map.of()), NO_IPV6, Asked.NOTHING, Validity.at(turnNanos));
+    }
+
+    /**
+     * Returns a snapshot that never expires, for callers such as benchmarks that have captures but no loop.
+     *
+     * @param announced the announcements, one per IP
+     * @param turnNanos as in {@link #turnNanos}
+     */
+    public static Announcements of(Collection<Announcement> announced, long turnNanos) {
+        return of(announced, Validity.at(turnNanos));
+    }
+
+    /** Returns a snapshot of the announcements, which must have distinct IPs. */
+    public static Announcements of(Collection<Announcement> announced, Validity validity) {
+        return of(announced, Set.of(), validity);
+    }
+
+    /**
+     * Returns a snapshot that also watches other IPs for claims.
+     *
+     * @param announced the announcements, one per IP
+     * @param asked the IPs to watch without replying for them
+     */
+    public static Announcements of(Collection<Announcement> announced, Set<IpAddress> asked, Validity validity) {
+        Map<Integer, Announcement> v4 = HashMap.newHashMap(announced.size());
+        Map<IpAddress, Announcement> v6 = new HashMap<>();
+        for (Announcement one : announced) {
+            switch (one.ip().family()) {
+                case IPV4 -> v4.put(one.ip().v4Bits(), one);
+                case IPV6 -> v6.put(one.ip(), one);
+            }
+        }
+        return new Announcements(
+                new Ipv4Map<>(v4), v6.isEmpty() ? NO_IPV6 : new Ipv6Map<>(v6), Asked.of(asked), validity);
+    }
+
+    /** Returns a snapshot with the same content and a later validity. */
+    public Announcements with(Validity later) {
+        return new Announcements(byIp, byIpv6, asked, later);
+    }
+
+    /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */
+    public long turnNanos() {
+        return validity.turnNanos;
+    }
+
+    /** Returns whether a frame captured at this time, in epoch milliseconds, may get a reply. */
+    public boolean mayAnswerFrameOf(long capturedMillis) {
+        return capturedMillis >= validity.notBefore;
+    }
+
+    /** Returns whether {@link #mayAnswerFrameOf} can be false. This is cheaper than reading a frame's timestamp. */
+    public boolean asksForFrameTime() {
+        return validity.notBefore != Long.MIN_VALUE;
+    }
+
+    /** Returns the number of announced IPs. */
+    public int size() {
+        return byIp.size() + byIpv6.size();
+    }
+
+    @Override
+    public Presence presence(int ip, String interfaceName) {
+        return presence(byIp.getOrDefault(ip, NOBODY), interfaceName);
+    }
+
+    @Override
+    public Presence presence(long high, long low, String interfaceName) {
+        return presence(byIpv6.getOrDefault(high, low, NOBODY), interfaceName);
+    }
+
+    @Override
+    public long mac(int ip, String interfaceName, long own) {
+        return byIp.getOrDefault(ip, NOBODY).mac(interfaceName, own);
+    }
+
+    @Override
+    public long mac(long high, long low, String interfaceName, long own) {
+        return byIpv6.getOrDefault(high, low, NOBODY).mac(interfaceName, own);
+    }
+
+    /** Returns the MAC address to reply with, for an IP of either family. */
+    public long mac(IpAddress ip, String interfaceName, long own) {
+        return find(ip).mac(interfaceName, own);
+    }
+
+    /** Returns where an IP of either family is announced. */
+    public Presence presence(IpAddress ip, String interfaceName) {
+        return presence(find(ip), interfaceName);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // NOBODY is a unique sentinel, so identity comparison is correct.
+    private Presence presence(Announcement found, String interfaceName) {
+        if (found == NOBODY) {
+            return Presence.NOWHERE;
+        }
+        boolean here = found.interfaces().contains(interfaceName) && !interfaceName.equals(validity.closedInterface);
+        return here ? Presence.HERE : Presence.ELSEWHERE;
+    }
+
+    /** Returns whether claims for the IP matter, because it is announced or being probed. */
+    @Override
+    public boolean watches(int ip) {
+        return byIp.contains(ip) || asked.v4.contains(ip);
+    }
+
+    @Override
+    public boolean watches(long high, long low) {
+        return byIpv6.contains(high, low) || asked.v6.contains(high, low);
+    }
+
+    /** Returns whether claims matter for an IP of either family. */
+    public boolean watches(IpAddress ip) {
+        return ip.isV4() ? watches(ip.v4Bits()) : watches(ip.high(), ip.low());
+    }
+
+    /** Returns the counters of an IPv4 address. They are unregistered if it is not announced. */
+    public AddressCounters counters(int ip) {
+        return byIp.getOrDefault(ip, NOBODY).counters();
+    }
+
+    /** Returns the counters of an IPv6 address. They are unregistered if it is not announced. */
+    public AddressCounters counters(long high, long low) {
+        return byIpv6.getOrDefault(high, low, NOBODY).counters();
+    }
+
+    /** Returns the counters of an IP of either family. They are unregistered if it is not announced. */
+    public AddressCounters counters(IpAddress ip) {
+        return find(ip).counters();
+    }
+
+    /**
+     * Records another host's unsolicited claim. If the IP is being handed over, replies stop immediately, and the
+     * announcer's next iteration checks whether the claim came from the right node.
+     *
+     * @param now monotonic nanoseconds
+     */
+    public void claimed(IpAddress ip, long now) {
+        Announcement found = find(ip);
+        if (!found.equals(NOBODY) && found.mayBeClaimed()) {
+            found.ownerChange().claimed(now);
+        }
+    }
+
+    /**
+     * Returns whether another live node replies to a request for the IPv4 address: either the previous owner, at the
+     * time of capture, or the next owner, which has claimed it.
+     *
+     * @param now monotonic nanoseconds
+     * @param capturedMillis when the frame was captured, in epoch milliseconds
+     */
+    public boolean isOfAnother(int ip, long now, LongSupplier capturedMillis) {
+        return isOfAnother(byIp.getOrDefault(ip, NOBODY), now, capturedMillis);
+    }
+
+    /** Returns whether another live node replies to a solicitation for the IPv6 address. */
+    public boolean isOfAnother(long high, long low, long now, LongSupplier capturedMillis) {
+        return isOfAnother(byIpv6.getOrDefault(high, low, NOBODY), now, capturedMillis);
+    }
+
+    private boolean isOfAnother(Announcement found, long now, LongSupplier capturedMillis) {
+        OwnerChange change = found.ownerChange();
+        return found.mayBeClaimed() && change.isClaimedAfter(validity.turnNanos)
+                || change.wasOfAnother(now, capturedMillis);
+    }
+
+    private Announcement find(IpAddress ip) {
+        return ip.isV4() ? byIp.getOrDefault(ip.v4Bits(), NOBODY) : byIpv6.getOrDefault(ip.high(), ip.low(), NOBODY);
+    }
+
+    private static Announcement nobody() {
+        Metrics unseen = new Metrics();
+        Counter counter = unseen.counter("unseen", "").series();
+        return new Announcement(
+                IpAddress.ofV4(0), Interfaces.ALL, false, new AddressCounters(counter, counter, counter));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.metallbj.speaker.layer2.table;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Announce;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Unable;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Withdraw;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.Coverage;
+import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Applies each Service's plan to the {@link AddressTable}, and reports the changes. Owned by the announcer's loop
+ * thread.
+ */
+public final class ServiceAnnouncements {
+    private static final String NO_INTERFACE = "noInterface";
+
+    /** A Service that this node replies for. */
+    private static final class Current {
+        Coverage coverage = Coverage.NOTHING;
+
+        /** Since when this node has replied for any of the IPs without a gap. */
+        long since;
+
+        /** The IPs that were last logged as announced. */
+        List<IpAddress> logged = List.of();
+
+        /** Whether the Service's status names this node. */
+        boolean reported;
+    }
+
+    private final ClusterView cluster;
+    private final AnnouncementPlanner planner;
+    private final AddressTable table;
+    private final AnnouncementLog log;
+    private final Map<String, Current> announced = new HashMap<>();
+
+    /** The IPs that this node should announce but cannot, by Service. Each is reported once. */
+    private final Map<String, List<IpAddress>> failed = new HashMap<>();
+
+    private final AwayFromHomeTracker away;
+
+    public ServiceAnnouncements(
+            ClusterView cluster, AnnouncementPlanner planner, AddressTable table, AnnouncementLog log) {
+        this.cluster = cluster;
+        this.planner = planner;
+        this.table = table;
+        this.log = log;
+        this.away = new AwayFromHomeTracker(log::awayFromHome);
+    }
+
+    /**
+     * Evaluates the Service and applies the result.
+     *
+     * @param service the Service's namespace/name
+     * @param again receives the other Services that have to be evaluated again as a result
+     */
+    public void reconcile(String service, long now, Consumer<String> again) {
+        Current current = announced.get(service);
+        AnnouncementPlan plan = switch (cluster.service(service)) {
+            case Lookup.Absent(String reason) -> {
+                planner.forget(service, again);
+                yield new Withdraw(reason);
+            }
+            case Lookup.Present(ServiceView view) ->
+                planner.plan(service, view, current == null ? Coverage.NOTHING : current.coverage, now, again);
+        };
+        switch (plan) {
+            case Announce announce -> {
+                announce(service, announce, now);
+                reportFailed(
+                        service, announce.unanswerable(), announce.coverage().interfaces());
+            }
+            case Unable(List<IpAddress> ips, Interfaces interfaces) -> {
+                withdraw(service, NO_INTERFACE);
+                reportFailed(service, ips, interfaces);
+            }
+            case Withdraw(String reason) -> {
+                withdraw(service, reason);
+                failed.remove(service);
+            }
+        }
+    }
+
+    private void announce(String service, Announce plan, long now) {
+        Current current = announced.computeIfAbsent(service, _ -> new Current());
+        Coverage before = current.coverage;
+        Coverage coverage = plan.coverage();
+        if (!coverage.equals(before)) {
+            before.ips().stream().filter(ip -> !coverage.ips().contains(ip)).forEach(ip -> table.release(ip, service));
+            for (IpAddress ip : coverage.ips()) {
+                if (plan.fromLiveNode()) {
+                    table.expectPreviousOwner(ip);
+                }
+                table.hold(ip, service, coverage.of(ip), !coverage.releasing().contains(ip), coverage.standIn());
+            }
+            if (before.standIn().isPresent() || Collections.disjoint(before.ips(), coverage.ips())) {
+                current.since = now;
+            }
+            current.coverage = coverage;
+        }
+
+        boolean owns = coverage.standIn().isEmpty() && plan.reachable();
+        if (owns
+                && !current.logged.equals(coverage.ips())
+                && coverage.releasing().size() < coverage.ips().size()) {
+            // An added IP causes no new Event: an interface gets its IPv6 link-local address a second after carrier.
+            boolean isNew = Collections.disjoint(current.logged, coverage.ips());
+            log.announced(service, plan.pool(), coverage.ips(), plan.origin(), isNew);
+            current.logged = coverage.ips();
+        }
+        if (owns && (!current.reported || !coverage.interfaces().equals(before.interfaces()))) {
+            log.owned(service, coverage.interfaces(), !plan.origin().from().isEmpty());
+        } else if (!owns && current.reported) {
+            log.disowned(service);
+        }
+        current.reported = owns;
+        away.look(service, owns && plan.awayFromHome(), now);
+    }
+
+    private void reportFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
+        List<IpAddress> before = ips.isEmpty() ? failed.remove(service) : failed.put(service, ips);
+        List<IpAddress> added = new ArrayList<>(ips);
+        added.removeAll(before == null ? List.of() : before);
+        if (!added.isEmpty()) {
+            log.announceFailed(service, added, interfaces);
+        }
+    }
+
+    private void withdraw(String service, String reason) {
+        Current current = announced.remove(service);
+        if (current == null) {
+            return;
+        }
+        current.coverage.ips().forEach(ip -> table.release(ip, service));
+        if (!current.logged.isEmpty()) {
+            log.withdrawn(service, current.logged, reason);
+        }
+        // While the speaker is replaced, its node keeps the Service.
+        if (current.reported && !planner.isReplaced()) {
+            log.disowned(service);
+        }
+        away.end(service);
+    }
+
+    /**
+     * Stops replying for all Services.
+     *
+     * @param reason one word in camel case, for the log
+     */
+    public void withdrawAll(String reason) {
+        List.copyOf(announced.keySet()).forEach(service -> withdraw(service, reason));
+    }
+
+    /** Returns the Services for which this node replies for the IP. */
+    public Set<String> holders(IpAddress ip) {
+        return table.holders(ip);
+    }
+
+    /** Returns a Service for which this node has announced the IP for at least the given time. */
+    public Optional<String> ownedFor(IpAddress ip, long nanos, long now) {
+        for (String service : table.holders(ip)) {
+            Current current = announced.get(service);
+            if (current != null && !current.coverage.releasing().contains(ip) && now - current.since >= nanos) {
+                return Optional.of(service);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Processes timeouts. */
+    public void tick(long now) {
+        away.tick(now);
+    }
+
+    /** Returns when {@link #tick} has work next. */
+    public long nextDue() {
+        return away.nextDue();
+    }
+}

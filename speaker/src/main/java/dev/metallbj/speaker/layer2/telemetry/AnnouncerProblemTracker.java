@@ -1,0 +1,113 @@
+package dev.metallbj.speaker.layer2.telemetry;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.speaker.layer2.ownership.Notice;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Tracks the announcer's ongoing problems, each with a suggested fix. Owned by the announcer's loop thread. */
+final class AnnouncerProblemTracker {
+    private static final String CONFLICT = "AddressConflict";
+    private static final String DUPLICATE = "DuplicateAnswer";
+    private static final String BLOCKED = "FramesBlocked";
+    private static final String NO_GOSSIP_ADDRESS = "GossipAddressGone";
+
+    private static final String UNREACHABLE = "InterfaceUnreachable";
+    private static final int MAX_NODES_SHOWN = 5;
+
+    static final String UNREACHABLE_FIX = "Check the cable, the switch port and the VLAN of that interface";
+
+    private record Key(String kind, String subject) {}
+
+    private final Map<Key, Problem> present = new LinkedHashMap<>();
+    private boolean changed;
+
+    /** Applies a notice that starts or ends a problem. */
+    void tell(Notice notice) {
+        switch (notice) {
+            case Notice.AddressConflict conflict -> {
+                Claim claim = conflict.claim();
+                begin(
+                        Severity.ERROR,
+                        CONFLICT,
+                        claim.ip().toString(),
+                        "another host (MAC "
+                                + claim.mac()
+                                + " on interface "
+                                + claim.interfaceName()
+                                + ") uses this IP"
+                                + (conflict.refused() ? ", so it is not announced" : ""),
+                        "Give that host a different address, or remove this IP from the pool");
+            }
+            case Notice.ConflictOver over -> end(CONFLICT, over.ip().toString());
+            case Notice.DuplicateAnswer duplicate ->
+                begin(
+                        Severity.ERROR,
+                        DUPLICATE,
+                        duplicate.claim().ip().toString(),
+                        "the kernel of node " + duplicate.other() + " also replies for this IP",
+                        "Set ipvs.strictARP: true in kube-proxy's configuration, and remove the IP from"
+                                + " the interfaces of that node");
+            case Notice.DuplicateOver over -> end(DUPLICATE, over.ip().toString());
+            case Notice.Passage(String interfaceName, boolean isOpen) when isOpen -> end(BLOCKED, interfaceName);
+            case Notice.Passage(String interfaceName, boolean _) ->
+                begin(
+                        Severity.WARNING,
+                        BLOCKED,
+                        interfaceName,
+                        "the switch drops frames sent on behalf of another node, so a node's IPs move"
+                                + " while its speaker restarts",
+                        "Allow forged source addresses (port security, ARP inspection) on the nodes'"
+                                + " switch ports, or set --stand-in=0s");
+            case Notice.PathChanged path when path.silentNodes().isEmpty() -> end(UNREACHABLE, path.interfaceName());
+            case Notice.PathChanged path ->
+                begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
+            default -> {}
+        }
+    }
+
+    static String describe(Notice.PathChanged path) {
+        List<String> nodes = path.silentNodes();
+        String names = String.join(", ", nodes.subList(0, Math.min(MAX_NODES_SHOWN, nodes.size())));
+        return "interface " + path.interfaceName() + " has carrier, but no other speaker (" + names
+                + (nodes.size() > MAX_NODES_SHOWN ? ", ..." : "")
+                + ") replies on it although gossip works, so other nodes take over its IPs if they can";
+    }
+
+    /** Records that the node has lost its gossip address. */
+    void gossipAddressGone(IpAddress address) {
+        begin(
+                Severity.ERROR,
+                NO_GOSSIP_ADDRESS,
+                address.toString(),
+                "the node no longer has this address, which its speaker uses for gossip (--ml-bindaddr)",
+                "Delete the speaker Pod so that its replacement uses the node's current address");
+    }
+
+    void gossipAddressBack(IpAddress address) {
+        end(NO_GOSSIP_ADDRESS, address.toString());
+    }
+
+    private void begin(Severity severity, String kind, String subject, String text, String remedy) {
+        Problem problem = new Problem(severity, kind, subject, text, remedy);
+        changed |= !problem.equals(present.put(new Key(kind, subject), problem));
+    }
+
+    private void end(String kind, String subject) {
+        changed |= present.remove(new Key(kind, subject)) != null;
+    }
+
+    /** Returns whether the problems have changed since the last {@link #take}. */
+    boolean haveChanged() {
+        return changed;
+    }
+
+    List<Problem> take() {
+        changed = false;
+        return List.copyOf(present.values());
+    }
+}

@@ -1,0 +1,100 @@
+package dev.metallbj.speaker.layer2.telemetry;
+
+import dev.metallbj.runtime.metrics.Counter;
+import dev.metallbj.runtime.metrics.CounterFamily;
+import dev.metallbj.runtime.metrics.GaugeFamily;
+import dev.metallbj.runtime.metrics.Histogram;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.layer2.ownership.Notice;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
+import dev.metallbj.speaker.layer2.standin.StandInChange;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** The metrics for takeovers, ownership probes and their results (behaviour 7). Used by the announcer's loop thread. */
+public final class OwnershipMetrics {
+    /** The buckets are densest around normal failover times (docs/reference/performance.md, "Failover"). */
+    private static final List<Duration> FAILOVER_BOUNDS = List.of(
+            Duration.ofMillis(200),
+            Duration.ofMillis(300),
+            Duration.ofMillis(400),
+            Duration.ofMillis(500),
+            Duration.ofMillis(600),
+            Duration.ofMillis(800),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(30));
+
+    private final CounterFamily questions;
+    private final Counter avoided;
+    private final Counter duplicates;
+    private final GaugeFamily conflicts;
+    private final GaugeFamily standIns;
+    private final Histogram failovers;
+
+    /** Registers the metric families. */
+    public OwnershipMetrics(Metrics metrics) {
+        questions = metrics.counter(
+                "metallb_layer2_questions_sent",
+                "Number of ARP and NDP ownership probes sent to check whether another host uses an IP, by" + " purpose",
+                "purpose");
+        for (Purpose purpose : List.of(Purpose.FAILOVER, Purpose.HAND_OVER, Purpose.BACKGROUND)) {
+            questions.series(word(purpose));
+        }
+        avoided = metrics.counter(
+                        "metallb_layer2_split_brains_avoided",
+                        "Number of takeovers skipped because a node that gossip considers dead still"
+                                + " replied to ARP or NDP")
+                .series();
+        duplicates = metrics.counter(
+                        "metallb_layer2_duplicate_answers",
+                        "Number of IPs announced by this node for which another node's kernel also"
+                                + " replied, counted once per node and IP")
+                .series();
+        conflicts = metrics.gauge(
+                "metallb_speaker_address_conflict",
+                "1 while a host that is not a speaker claims an IP that this node should announce",
+                "ip");
+        standIns = metrics.gauge(
+                "metallb_layer2_stand_in", "1 while this node stands in for another node whose speaker is down", "for");
+        failovers = metrics.histogram(
+                        "metallb_layer2_failover_duration_seconds",
+                        "Time from the last contact with a failed node until this node took over,"
+                                + " observed once per service",
+                        FAILOVER_BOUNDS)
+                .series();
+    }
+
+    /** Counts a probe. All probes to speakers that gossip has lost use {@link Purpose#FAILOVER}. */
+    public void asked(Purpose purpose) {
+        questions.series(word(purpose)).increment();
+    }
+
+    /** Updates the metrics for a notice. */
+    public void tell(Notice notice) {
+        switch (notice) {
+            case Notice.Failover failover -> failovers.observe(failover.silentNanos());
+            case Notice.SplitBrainAvoided _ -> avoided.increment();
+            case Notice.DuplicateAnswer _ -> duplicates.increment();
+            case Notice.AddressConflict conflict ->
+                conflicts.set(1, conflict.claim().ip().toString());
+            case Notice.ConflictOver over -> conflicts.remove(over.ip().toString());
+            case Notice.StandIn(StandInChange news)
+            when news.kind() == StandInChange.Kind.BEGUN -> standIns.set(1, news.node());
+            case Notice.StandIn(StandInChange news) -> standIns.remove(news.node());
+            case Notice.LeaderChanged _,
+                    Notice.Unannounced _,
+                    Notice.DuplicateOver _,
+                    Notice.Passage _,
+                    Notice.Transition _,
+                    Notice.PathChanged _ -> {}
+        }
+    }
+
+    private static String word(Purpose purpose) {
+        return purpose.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.metallbj.speaker.memberlist.meta;
+
+import dev.metallbj.memberlist.wire.Bytes;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.util.Optional;
+
+/**
+ * Acknowledges another speaker's anti-spoofing check (behaviour 6.9). The gossip message is {@code 6d 6c 6a 01},
+ * followed by the six bytes of the MAC address.
+ *
+ * @param station the MAC address of the interface that sent the check
+ */
+public record SpoofCheckAck(MacAddress station) {
+    private static final byte[] HEAD = {'m', 'l', 'j', 1};
+
+    /** Returns the gossip message. */
+    public Bytes encode() {
+        byte[] bytes = new byte[HEAD.length + MacAddress.LENGTH];
+        System.arraycopy(HEAD, 0, bytes, 0, HEAD.length);
+        station.writeTo(bytes, HEAD.length);
+        return Bytes.of(bytes, 0, bytes.length);
+    }
+
+    /** Decodes a message; empty if it is of another type. Extra bytes belong to a later version and are ignored. */
+    public static Optional<SpoofCheckAck> decode(Bytes message) {
+        if (message.length() < HEAD.length + MacAddress.LENGTH) {
+            return Optional.empty();
+        }
+        byte[] bytes = message.toArray();
+        for (int i = 0; i < HEAD.length; i++) {
+            if (bytes[i] != HEAD[i]) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEAD.length)));
+    }
+}

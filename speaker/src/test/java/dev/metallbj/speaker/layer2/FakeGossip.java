@@ -1,0 +1,126 @@
+package dev.metallbj.speaker.layer2;
+
+import dev.metallbj.speaker.gossip.Gossip;
+import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.gossip.Group.Peer;
+import dev.metallbj.speaker.gossip.Group.Phase;
+import dev.metallbj.speaker.gossip.Group.Reception;
+import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/** What the announcer tells gossip, and a group that the test makes up. Switched off until a peer or a phase is set. */
+final class FakeGossip implements Gossip {
+    static final long FENCE = Duration.ofMillis(200).toNanos();
+
+    private final PauseDetector stops;
+    private final Map<String, Peer> peers = new TreeMap<>();
+    private Group group = Group.OFF;
+    private long confirmedAt = Long.MIN_VALUE / 2;
+    final List<String> testimonies = new ArrayList<>();
+    BiConsumer<String, MacAddress> onTestify = (_, _) -> {};
+    private Reception reception = Reception.NONE;
+    boolean opened;
+    boolean left;
+    int rejoins;
+    long confirmAsked = -1;
+    Set<String> successions = Set.of();
+    Optional<MemberMeta> described = Optional.empty();
+
+    /** What was described when the port was opened. */
+    Optional<MemberMeta> firstSaid = Optional.empty();
+
+    FakeGossip(long now) {
+        stops = new PauseDetector(now);
+    }
+
+    /** One of our speakers, with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
+    void speaker(int number, Status status, long now) {
+        MemberMeta.Interface eth0 = new MemberMeta.Interface("eth0", mac(number));
+        peer(
+                "node-" + number,
+                new Peer(status, Optional.of(new MemberMeta(1, 1, false, List.of(eth0), false)), now, now));
+    }
+
+    void peer(String node, Peer peer) {
+        peers.put(node, peer);
+        phase(group.phase() == Phase.OFF ? Phase.JOINED : group.phase(), group.joinedAt());
+    }
+
+    void phase(Phase phase, long joinedAt) {
+        group = new Group(phase, joinedAt, peers, confirmedAt, FENCE, reception);
+        stops.countAbove(group.hasLive() ? FENCE : PauseDetector.HARMLESS);
+    }
+
+    /** This speaker comes to the others. */
+    void received(Reception by) {
+        reception = by;
+        phase(group.phase(), group.joinedAt());
+    }
+
+    void confirmed(long at) {
+        confirmedAt = at;
+        phase(group.phase(), group.joinedAt());
+    }
+
+    static MacAddress mac(int number) {
+        return MacAddress.parse("02:00:5e:10:02:0" + number);
+    }
+
+    @Override
+    public Group group() {
+        return group;
+    }
+
+    @Override
+    public PauseDetector stops() {
+        return stops;
+    }
+
+    @Override
+    public void open() {
+        firstSaid = opened ? firstSaid : described;
+        opened = true;
+    }
+
+    @Override
+    public void describe(MemberMeta meta) {
+        described = Optional.of(meta);
+    }
+
+    @Override
+    public void successions(Set<String> nodes) {
+        successions = new TreeSet<>(nodes);
+    }
+
+    @Override
+    public void rejoin() {
+        rejoins++;
+    }
+
+    @Override
+    public void confirm(long since) {
+        confirmAsked = since;
+    }
+
+    @Override
+    public void testify(String node, MacAddress station) {
+        testimonies.add(node + " " + station);
+        onTestify.accept(node, station);
+    }
+
+    @Override
+    public void leave() {
+        left = true;
+    }
+}

@@ -1,0 +1,135 @@
+package dev.metallbj.speaker.layer2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.NodeOrder;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.speaker.gossip.Group.Peer;
+import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What rule set 2 adds, as one of two speakers carries it out (behaviour 5, rule sets). */
+class RuleSetTwoTest {
+    private static final String V6 = "2001:db8::77";
+    private static final String MAC = "02:00:5e:10:00:02";
+
+    private final AnnouncerBench bench = new AnnouncerBench();
+
+    RuleSetTwoTest() {
+        bench.cluster.node("node-2", Map.of());
+        bench.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", MAC)), Map.of());
+        other(Set.of(IpFamily.values()), Set.of());
+    }
+
+    @Test
+    void aNodeThatLosesIpv6LeavesBothAddressesToOneThatHasIt() {
+        String v4 = wonBy("node-1");
+        bench.cluster.service("web", v4, V6);
+        bench.pass(Duration.ofSeconds(20));
+        assertTrue(bench.announces(v4) && bench.announces(V6));
+
+        bench.links = new Links(List.of(AnnouncerBench.link(2, "eth0", MAC)), Map.of());
+        bench.pass(Duration.ofSeconds(5));
+        assertFalse(bench.announces(v4) || bench.announces(V6));
+        Reach said = bench.gossip
+                .described
+                .orElseThrow()
+                .interfaces()
+                .getFirst()
+                .reach()
+                .orElseThrow();
+        assertEquals(Set.of(IpFamily.IPV4), said.families());
+
+        other(Set.of(IpFamily.IPV4), Set.of());
+        bench.inbox.wake();
+        bench.pass(Duration.ofSeconds(1));
+        assertTrue(bench.announces(v4), "nobody has IPv6");
+    }
+
+    @Test
+    void theAddressOfAnotherNodeIsNeverAnsweredFor() {
+        String theirs = wonBy("node-1");
+        String ours = wonBy("node-2");
+        has("node-1", ours);
+        has("node-2", theirs);
+        bench.cluster.service("ours", ours, theirs);
+        bench.cluster.service("theirs", theirs);
+        bench.pass(Duration.ofSeconds(20));
+        assertTrue(bench.announces(ours));
+        assertFalse(bench.announces(theirs));
+    }
+
+    @Test
+    void anAddressThatAServiceHadBeforeStaysWithItsWinner() {
+        String ip = wonBy("node-1");
+        bench.cluster.service("web", ip);
+        bench.pass(Duration.ofSeconds(20));
+        has("node-2", ip);
+        bench.clusterChanged();
+        bench.pass(Duration.ofSeconds(5));
+        assertTrue(bench.announces(ip));
+        assertEquals(1, bench.gossip.described.orElseThrow().servicesFirst().size(), "for those who come later");
+    }
+
+    @Test
+    void aSpeakerThatStartsLaterBelievesTheOthersWhoWasFirst() {
+        String ip = wonBy("node-1");
+        has("node-2", ip);
+        other(Set.of(IpFamily.values()), Set.of(IpAddress.parse(ip).v4Bits()));
+        bench.cluster.service("web", ip);
+        bench.pass(Duration.ofSeconds(20));
+        assertTrue(bench.announces(ip));
+    }
+
+    @Test
+    void theLossOfTheAddressOfGossipIsSaid() {
+        Links before = new Links(bench.links.all(), Map.of(AnnouncerBench.GOSSIP_ADDRESS, "eth0"));
+        bench.links = before;
+        bench.pass(Duration.ofSeconds(1));
+        bench.links = new Links(before.all(), Map.of());
+        bench.pass(Duration.ofSeconds(3));
+        bench.links = before;
+        bench.pass(Duration.ofSeconds(3));
+        assertEquals(List.of(), bench.speakerEvents, "back in time");
+        bench.links = new Links(before.all(), Map.of());
+        bench.pass(Duration.ofMinutes(5));
+        assertEquals(1, bench.speakerEvents.size());
+        assertTrue(bench.speakerEvents.getFirst().startsWith("GossipAddressGone: "), bench.speakerEvents::toString);
+    }
+
+    private void has(String node, String ip) {
+        bench.cluster.nodes.put(node, new NodeView(node, Map.of(), false, false, List.of(IpAddress.parse(ip))));
+    }
+
+    private void other(Set<IpFamily> families, Set<Integer> servicesFirst) {
+        MemberMeta.Interface eth0 =
+                new MemberMeta.Interface("eth0", FakeGossip.mac(2), Optional.of(new Reach(families, List.of())));
+        MemberMeta meta = new MemberMeta(2, 2, false, List.of(eth0), false, false, servicesFirst);
+        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.of(meta), 0, 0));
+    }
+
+    private static String wonBy(String node) {
+        for (int i = 1; i < 250; i++) {
+            String ip = "198.51.100." + i;
+            if (NodeOrder.of(IpAddress.parse(ip), List.of("node-1", "node-2"))
+                    .nodes()
+                    .getFirst()
+                    .equals(node)) {
+                return ip;
+            }
+        }
+        throw new AssertionError("249 addresses are enough");
+    }
+}

@@ -1,0 +1,234 @@
+package dev.metallbj.speaker.layer2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.election.ServiceView.TrafficPolicy;
+import dev.metallbj.runtime.metrics.ClientMetrics;
+import dev.metallbj.runtime.metrics.ExpositionText;
+import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
+import dev.metallbj.speaker.link.Links;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** What the original's speaker shows in the stages of one story, which its own series tell, compared with what ours does, line by line. */
+class SpeakerMetricsVectorsTest {
+    /** Where we do not show what the original shows, on purpose. */
+    private enum Rule {
+        /** The layer2 counters of an address that is gone go with it (behaviour 12). */
+        COUNTERS_OF_A_GONE_ADDRESS,
+        /** Without a usable interface there is announceFailed only, and announced is 0 (behaviour 12). */
+        ANNOUNCE_FAILED_ONLY
+    }
+
+    /** Families that the original does not have. */
+    private static final Set<String> OURS = Set.of(
+            "metallb_layer2_questions_sent",
+            "metallb_layer2_split_brains_avoided",
+            "metallb_layer2_duplicate_answers",
+            "metallb_speaker_address_conflict",
+            "metallb_layer2_failover_duration_seconds",
+            "metallb_speaker_reconcile_duration_seconds");
+
+    private static final Duration MOMENT = Duration.ofMillis(100);
+    private static final Duration ROUND = Duration.ofMillis(1_100);
+
+    /** What stands between two headings. */
+    private record Stage(String heading, List<String> lines) {
+        /** Labels included. */
+        Map<String, Double> series(String prefix) {
+            return ExpositionText.parse(String.join("\n", lines)).only(prefix).series();
+        }
+
+        /** By Service. */
+        Map<String, List<IpAddress>> announced() {
+            Map<String, List<IpAddress>> announced = new TreeMap<>();
+            for (String series :
+                    new TreeSet<>(series("metallb_speaker_announced").keySet())) {
+                announced
+                        .computeIfAbsent(label(series, "service"), _ -> new ArrayList<>())
+                        .add(IpAddress.parse(label(series, "ip")));
+            }
+            return announced;
+        }
+    }
+
+    private final List<Stage> stages = readStages();
+    private final List<IpAddress> addresses = stages.stream()
+            .flatMap(stage -> stage.announced().values().stream().flatMap(List::stream))
+            .distinct()
+            .toList();
+    private final AnnouncerBench bench = bench();
+    private final Map<Rule, Integer> skipped = new EnumMap<>(Rule.class);
+    private final Set<IpAddress> gone = new HashSet<>();
+    private boolean noInterface;
+
+    @Test
+    void everyStage() throws IOException {
+        Set<IpAddress> before = Set.of();
+        for (Stage stage : stages) {
+            Set<IpAddress> now = new HashSet<>();
+            stage.announced().values().forEach(now::addAll);
+            before.stream().filter(ip -> !now.contains(ip)).forEach(gone::add);
+            before = now;
+            bench.events.clear();
+            changeCluster(stage);
+            bench.pass(MOMENT);
+            useWire(stage);
+            compare(stage.lines(), bench.events);
+        }
+        System.out.println("metrics-speaker.txt: lines left out by rule: " + skipped);
+    }
+
+    /** The announcer of the story's node. */
+    private AnnouncerBench bench() {
+        String node = stages.stream()
+                .flatMap(stage -> stage.series("metallb_speaker_announced").keySet().stream())
+                .map(series -> label(series, "node"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("nothing is announced in metrics-speaker.txt"));
+        AnnouncerBench made = new AnnouncerBench(node, new FakeCluster(), Duration.ZERO, false, 0);
+        made.cluster.node(node, Map.of());
+        made.cluster.config = FakeCluster.config(List.of(), addresses);
+        made.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+        new ClientMetrics(made.metrics);
+        return made;
+    }
+
+    // The series say what is announced; the heading, whether a Service that is not was deleted or has no endpoint.
+    private void changeCluster(Stage stage) {
+        Map<String, ServiceView> services = bench.cluster.services;
+        if (stage.heading().contains("deleted")) {
+            services.keySet().retainAll(stage.announced().keySet());
+        }
+        services.replaceAll((service, view) -> view(service, view.ips(), Endpoints.NONE));
+        stage.announced()
+                .forEach((service, ips) -> services.put(service, view(service, ips, new Endpoints(true, Set.of()))));
+        if (stage.lines().stream().anyMatch(line -> line.contains(" announceFailed: "))) {
+            noInterface = true;
+            bench.cluster.config = FakeCluster.config(List.of("eth7"), addresses);
+        }
+        bench.inbox.clusterChanged();
+    }
+
+    private static ServiceView view(String service, List<IpAddress> ips, Endpoints endpoints) {
+        String[] name = service.split("/", 2);
+        return new ServiceView(name[0], name[1], Map.of(), TrafficPolicy.CLUSTER, false, ips, endpoints);
+    }
+
+    /** As many questions and answers as the original had, and the time for its gratuitous rounds: two ARP frames each, or one of NDP. */
+    private void useWire(Stage stage) {
+        long rounds = 0;
+        for (Map.Entry<String, Double> series : stage.series("metallb_layer2_").entrySet()) {
+            IpAddress ip = IpAddress.parse(label(series.getKey(), "ip"));
+            if (!gone.contains(ip)) {
+                AddressCounters ours = bench.published.get().counters(ip);
+                long theirs = series.getValue().longValue();
+                if (series.getKey().startsWith("metallb_layer2_requests_received")) {
+                    ours.requests().add(theirs - ours.requests().value());
+                } else if (series.getKey().startsWith("metallb_layer2_responses_sent")) {
+                    ours.responses().add(theirs - ours.responses().value());
+                } else {
+                    rounds = Math.max(rounds, (theirs - ours.gratuitous().value()) / (ip.isV4() ? 2 : 1));
+                }
+            }
+        }
+        for (; rounds > 0; rounds--) {
+            bench.pass(ROUND);
+        }
+    }
+
+    private static String label(String series, String name) {
+        return series.replaceFirst(".*[{,]" + name + "=\"([^\"]*)\".*", "$1");
+    }
+
+    private void compare(List<String> stage, List<String> events) throws IOException {
+        List<String> expectedEvents = new ArrayList<>();
+        List<String> expectedSeries = new ArrayList<>();
+        for (String line : stage) {
+            if (isKept(line)) {
+                if (line.startsWith("# EVENT ")) {
+                    expectedEvents.add(
+                            line.substring("# EVENT ".length()).replaceFirst(" (\\S+) (\\S+): ", " $1 $2: "));
+                } else {
+                    expectedSeries.add(line);
+                }
+            }
+        }
+        // The order of events of one pass has no meaning.
+        assertEquals(
+                expectedEvents.stream().sorted().toList(),
+                events.stream().filter(this::isKept).sorted().toList());
+        assertEquals(withoutEmptyFamilies(expectedSeries), scrape());
+    }
+
+    private boolean isKept(String line) {
+        if (line.startsWith("metallb_layer2_") && gone.contains(IpAddress.parse(label(line, "ip")))) {
+            return skip(Rule.COUNTERS_OF_A_GONE_ADDRESS);
+        }
+        if (noInterface && (line.contains("nodeAssigned") || line.startsWith("metallb_speaker_announced"))) {
+            return skip(Rule.ANNOUNCE_FAILED_ONLY);
+        }
+        return true;
+    }
+
+    private boolean skip(Rule rule) {
+        skipped.merge(rule, 1, Integer::sum);
+        return false;
+    }
+
+    // HELP and TYPE of a family whose series were all left out.
+    private static List<String> withoutEmptyFamilies(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        for (String line : lines) {
+            String name = line.split(" ")[line.startsWith("#") ? 2 : 0];
+            if (lines.stream().anyMatch(other -> !other.startsWith("#") && other.split("[ {]")[0].equals(name))
+                    || !line.startsWith("#")) {
+                kept.add(line);
+            }
+        }
+        return kept;
+    }
+
+    private List<String> scrape() throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        bench.metrics.writeTo(text);
+        return text.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !OURS.contains(family(line)))
+                .toList();
+    }
+
+    private static String family(String line) {
+        return line.split("[ {]")[line.startsWith("#") ? 2 : 0].replaceFirst(
+                "_seconds_(bucket|sum|count)$", "_seconds");
+    }
+
+    private static List<Stage> readStages() {
+        List<Stage> stages = new ArrayList<>();
+        for (String line : VectorCases.text("metrics-speaker.txt").lines().toList()) {
+            if (line.startsWith("### ")) {
+                stages.add(new Stage(line, new ArrayList<>()));
+            } else {
+                assertTrue(!stages.isEmpty(), "a line before the first stage");
+                stages.getLast().lines().add(line);
+            }
+        }
+        return stages;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.metallbj.speaker.layer2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeOrder;
+import dev.metallbj.election.NodeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The announcer of node-1, where the API says who is a member. */
+class WithoutGossipTest {
+    private static final Set<String> NODES = Set.of("node-1", "node-2", "node-3");
+
+    /** In the order of its nodes node-2 is the first and node-1 the second. */
+    private static final String IP = ip("node-2", "node-1", "node-3");
+
+    private final AnnouncerBench bench = new AnnouncerBench();
+
+    WithoutGossipTest() {
+        bench.cluster.node("node-2", Map.of());
+        bench.cluster.node("node-3", Map.of());
+        bench.cluster.service("web", IP);
+    }
+
+    @Test
+    void aNodeWithoutASpeakerDoesNotWin() {
+        bench.turn();
+        assertFalse(bench.announces(IP), "every node counts");
+        members("node-1", "node-3");
+        assertTrue(bench.announces(IP));
+        members("node-1", "node-2", "node-3");
+        assertFalse(bench.announces(IP));
+    }
+
+    /** The others judge by the same, and announce already. */
+    @Test
+    void whoIsNoMemberAnnouncesNothing() {
+        members("node-1");
+        assertTrue(bench.announces(IP));
+        members("node-3");
+        assertFalse(bench.announces(IP));
+        members();
+        assertFalse(bench.announces(IP));
+    }
+
+    /** Among thousands, those of the node that is gone. */
+    @Test
+    void whatNobodyAnswersForAnyMoreIsDecidedFirst() {
+        for (int i = 0; i < 2_000; i++) {
+            bench.cluster.service("a" + i, ip("node-3", "node-1", "node-2"));
+        }
+        members("node-1", "node-2", "node-3");
+        while (!bench.announcer.missing().isEmpty()) {
+            bench.turn();
+        }
+        assertFalse(bench.announces(IP));
+        members("node-1", "node-3");
+        assertTrue(bench.announces(IP), "in the first turn");
+    }
+
+    @Test
+    void aSpeakerSaysThatNobodyAnnounces() {
+        for (String node : NODES) {
+            bench.cluster.node(node, Map.of(NodeView.EXCLUDE_LABEL, ""));
+        }
+        members("node-1", "node-3");
+        bench.pass(Duration.ofSeconds(5));
+        assertEquals(1, bench.events.size(), () -> bench.events.toString());
+        assertTrue(bench.events.getFirst().contains("no live speaker: node-2; label"), bench.events.getFirst());
+    }
+
+    @Test
+    void whoStopsAnnouncesNothingAgain() {
+        for (Members known : List.of(Members.EVERY_NODE, Members.of(Set.of("node-1")))) {
+            AnnouncerBench stopping = new AnnouncerBench();
+            stopping.cluster.members = known;
+            stopping.cluster.service("web", IP);
+            stopping.turn();
+            assertTrue(stopping.announces(IP));
+            stopping.events.clear();
+
+            stopping.announcer.leave(false);
+            stopping.clusterChanged();
+            assertFalse(stopping.announces(IP));
+            assertTrue(stopping.announcer.isDone());
+            stopping.pass(Duration.ofSeconds(2));
+            assertEquals(List.of(), stopping.events);
+        }
+    }
+
+    private void members(String... nodes) {
+        bench.cluster.members = Members.of(Set.of(nodes));
+        bench.clusterChanged();
+    }
+
+    private static String ip(String... order) {
+        for (int i = 1; i < 255; i++) {
+            String ip = "198.51.100." + i;
+            if (NodeOrder.of(IpAddress.parse(ip), NODES).nodes().equals(List.of(order))) {
+                return ip;
+            }
+        }
+        throw new AssertionError("254 addresses are enough");
+    }
+}

@@ -1,0 +1,35 @@
+package dev.metallbj.speaker.layer2.standin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.link.Link;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SpoofCheckerTest {
+    private static final IpAddress IP = IpAddress.parse("192.0.2.10");
+    private static final MacAddress OWN = MacAddress.parse("02:00:00:00:00:01");
+    private static final MacAddress LEAVING = MacAddress.parse("02:00:00:00:00:02");
+    private static final MacAddress THIRD = MacAddress.parse("02:00:00:00:00:03");
+
+    @Test
+    void standingInDoesNotWaitForARoutineTestWhoseWitnessLeaves() {
+        SpoofChecker passages = new SpoofChecker();
+        passages.follow(
+                List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())),
+                Set.of(LEAVING, THIRD));
+        passages.test("eth0", IP, LEAVING, List.of(LEAVING), false, 0);
+
+        passages.test("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
+
+        assertEquals(
+                List.of(LEAVING, THIRD),
+                passages.collect(1).stream().map(SpoofCheckFrame::witness).toList());
+        passages.conclude(1 + SpoofChecker.LIMIT);
+        assertEquals(SpoofChecker.Passage.CLOSED, passages.of("eth0"));
+    }
+}

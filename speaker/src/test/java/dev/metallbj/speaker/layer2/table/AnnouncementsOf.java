@@ -1,0 +1,30 @@
+package dev.metallbj.speaker.layer2.table;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Published sets for tests of other packages. */
+public final class AnnouncementsOf {
+    private AnnouncementsOf() {}
+
+    /** These addresses, on every interface, with counters of these metrics. */
+    public static Announcements addresses(Metrics metrics, String... ips) {
+        AnnounceMetrics families = new AnnounceMetrics(metrics, "node-1");
+        List<Announcement> announced = new ArrayList<>();
+        for (String text : Arrays.asList(ips)) {
+            IpAddress ip = IpAddress.parse(text);
+            announced.add(new Announcement(ip, Interfaces.ALL, true, families.counters(ip)));
+        }
+        return Announcements.of(announced, Announcements.Validity.at(0));
+    }
+
+    /** The same, for frames captured from that millisecond on. */
+    public static Announcements notBefore(Announcements announced, long millis) {
+        return announced.with(new Announcements.Validity(0, millis, ""));
+    }
+}
