@@ -21,6 +21,7 @@ public final class VirtualAgent {
     /** About as many packets as fit into the socket's receive buffer. */
     private static final int RECEIVE_QUEUE_LENGTH = 1_000;
 
+    @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes, and is never compared
     private record Packet(Endpoint from, byte[] bytes) {}
 
     final VirtualNetwork network;
