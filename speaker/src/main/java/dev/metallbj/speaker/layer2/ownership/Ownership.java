@@ -332,9 +332,11 @@ final class Ownership {
      * @param named the node whose MAC address it names
      */
     void heardWhileHeld(Situation situation, String node, String named, boolean gratuitous) {
+        // With IPv6, the reply to a broadcast probe looks like a claim. Two releasing nodes would yield to each other.
+        boolean endsRelease = state == State.RELEASING && gratuitous && ip.isV4();
         if (situation.isSelf(named) && state == State.ANNOUNCING) {
             situation.defend(ip); // This ends the other speaker's stand-in.
-        } else if (node.equals(owner) || situation.isOutrankedBy(node)) {
+        } else if (node.equals(owner) || situation.isOutrankedBy(node) || endsRelease) {
             boolean planned = gratuitous && state == State.RELEASING && node.equals(awaited);
             deferring = node.equals(owner);
             yieldTo(situation, node, situation.isSelf(named) ? node : named, "it announces the IP");
