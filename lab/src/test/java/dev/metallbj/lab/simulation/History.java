@@ -26,7 +26,6 @@ final class History {
 
     private final Scheduler scheduler = new Scheduler();
     private final Timeline timeline = new Timeline(scheduler, Boolean.getBoolean("simulation.trace"));
-    private final long seed;
     private final Cluster cluster;
     private final FaultInjector faults;
     private final InvariantChecker checker;
@@ -35,7 +34,6 @@ final class History {
     private Optional<Outcome.Violation> violation = Optional.empty();
 
     private History(long seed, Layout layout, Limits limits) {
-        this.seed = seed;
         SplittableRandom random = new SplittableRandom(~seed);
         cluster = new Cluster(layout, scheduler, timeline, random.split());
         faults = new FaultInjector(cluster, random.split());
