@@ -14,6 +14,10 @@ class Layer2SimulationTest {
     private static final int SCENARIO_SEEDS = 2;
     private static final int RANDOM_SEEDS = 50;
 
+    /** Each found a distinct fault. A change to {@link RandomHistory} or {@link FaultKind} gives them other histories. */
+    private static final List<Long> REGRESSION_SEEDS =
+            List.of(1088L, 1134L, 1157L, 1195L, 1338L, 1423L, 1428L, 1445L, 1466L, 2354L);
+
     @ParameterizedTest
     @EnumSource(Scenario.class)
     void scenarioKeepsTheInvariants(Scenario scenario) {
@@ -31,6 +35,7 @@ class Layer2SimulationTest {
         for (long seed = 1; seed <= RANDOM_SEEDS; seed++) {
             summary.add(RandomHistory.run(seed, List.of(FaultKind.values())));
         }
+        REGRESSION_SEEDS.forEach(seed -> summary.add(RandomHistory.run(seed, List.of(FaultKind.values()))));
         assertEquals(0, summary.failures(), summary::toString);
     }
 

@@ -118,7 +118,13 @@ public final class Auditor {
         if (now >= neighbor.nextAudit) {
             neighbor.nextAudit = now + SHORT_INTERVAL;
             if (!neighbor.isBusy() || neighbors.isLive(neighbor.node)) {
-                sample(neighbor, count);
+                // A tie-break needs a recent reply, also from a speaker whose only IPs are the disputed ones.
+                if (!sample(neighbor, count) && !neighbors.isLive(neighbor.node)) {
+                    prober.probe(
+                            neighbor.node,
+                            new Target(LivenessProbe.TARGET, neighbor.interfaceName),
+                            ProbeRateLimiter.Purpose.BACKGROUND);
+                }
             }
         }
         nextDue = Math.min(nextDue, neighbor.nextAudit);
