@@ -15,10 +15,8 @@ import java.util.Set;
  * @param confirmedAt when this snapshot was last confirmed, because a previously live member responded to
  *     {@link Gossip#confirm} or the request timed out
  * @param fenceNanos the length of a pause after which other members may have declared this speaker dead
- * @param reception how the group regarded this speaker when it last joined
  */
-public record Group(
-        Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos, Reception reception) {
+public record Group(Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos) {
     /** Gossip is off. Membership comes from the API, and no speaker is ever declared dead. */
     public static final Group OFF = new Group(Phase.OFF, 0, Map.of(), Long.MIN_VALUE, Long.MAX_VALUE);
 
@@ -60,24 +58,6 @@ public record Group(
         public boolean isOriginal() {
             return meta.isEmpty();
         }
-    }
-
-    /**
-     * How the group regarded this speaker when it joined: at startup, after {@link Gossip#rejoin} or a pause, or after
-     * losing contact with all members.
-     *
-     * @param at when it joined, in monotonic nanoseconds; different for each join
-     * @param wasLive whether the group considered it live throughout
-     * @param meta its previous metadata, if the group still had it
-     */
-    public record Reception(long at, boolean wasLive, Optional<MemberMeta> meta) {
-        /** The value before the first contact with a peer. */
-        public static final Reception NONE = new Reception(0, false, Optional.empty());
-    }
-
-    /** Creates the snapshot of a speaker that has had no contact with a peer. */
-    public Group(Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos) {
-        this(phase, joinedAt, peers, confirmedAt, fenceNanos, Reception.NONE);
     }
 
     public Group {

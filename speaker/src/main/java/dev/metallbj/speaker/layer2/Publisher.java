@@ -87,7 +87,7 @@ final class Publisher {
         // The filter must pass replies before the first probe is sent.
         filter.watch(announced, watched);
         around.open().joinGroups(announced);
-        return Announcements.of(announced, watched, validity);
+        return Announcements.of(announced, validity);
     }
 
     private void publish(Announcements next) {

@@ -7,7 +7,6 @@ import dev.metallbj.memberlist.MemberlistAgent;
 import dev.metallbj.memberlist.Meter;
 import dev.metallbj.memberlist.PresentProblem;
 import dev.metallbj.memberlist.Problem;
-import dev.metallbj.memberlist.Reception;
 import dev.metallbj.memberlist.View;
 import dev.metallbj.memberlist.state.Member;
 import dev.metallbj.memberlist.wire.Bytes;
@@ -154,19 +153,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
                             : MemberMetaCodec.decode(member.meta());
             peers.put(node, new Peer(status(member.status()), meta, member.since(), member.heardAt()));
         });
-        return new Group(
-                phase(view.phase()),
-                view.since(),
-                peers,
-                view.confirmedAt(),
-                view.shortestDetection(),
-                reception(view.reception()));
-    }
-
-    private static Group.Reception reception(Reception told) {
-        return told.equals(Reception.NONE)
-                ? Group.Reception.NONE
-                : new Group.Reception(told.at(), told.wasLive(), MemberMetaCodec.decode(told.meta()));
+        return new Group(phase(view.phase()), view.since(), peers, view.confirmedAt(), view.shortestDetection());
     }
 
     private static Phase phase(View.Phase phase) {

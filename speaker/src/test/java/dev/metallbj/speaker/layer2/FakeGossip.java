@@ -4,7 +4,6 @@ import dev.metallbj.speaker.gossip.Gossip;
 import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Reception;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
@@ -29,7 +28,6 @@ final class FakeGossip implements Gossip {
     private long confirmedAt = Long.MIN_VALUE / 2;
     final List<String> testimonies = new ArrayList<>();
     BiConsumer<String, MacAddress> onTestify = (_, _) -> {};
-    private Reception reception = Reception.NONE;
     boolean opened;
     boolean left;
     int rejoins;
@@ -58,14 +56,8 @@ final class FakeGossip implements Gossip {
     }
 
     void phase(Phase phase, long joinedAt) {
-        group = new Group(phase, joinedAt, peers, confirmedAt, FENCE, reception);
+        group = new Group(phase, joinedAt, peers, confirmedAt, FENCE);
         stops.countAbove(group.hasLive() ? FENCE : PauseDetector.HARMLESS);
-    }
-
-    /** This speaker comes to the others. */
-    void received(Reception by) {
-        reception = by;
-        phase(group.phase(), group.joinedAt());
     }
 
     void confirmed(long at) {

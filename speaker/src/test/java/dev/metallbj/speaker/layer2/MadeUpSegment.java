@@ -6,7 +6,6 @@ import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Reception;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
@@ -64,9 +63,6 @@ final class MadeUpSegment {
         final long[] unheardSince;
         final long[] heardSince;
 
-        /** Whether each other one held this one for live when they met, and what he remembered of it. */
-        final Map<Integer, Optional<Peer>> found = new HashMap<>();
-
         final HostCluster seen = new HostCluster(cluster);
 
         /** What it could tell the API server last. */
@@ -76,9 +72,6 @@ final class MadeUpSegment {
 
         /** Its kernel answers for the node's own address. */
         boolean powered = true;
-
-        /** What it hears first when its cable is back; empty = how the others had it listed. */
-        Optional<Reception> firstWord = Optional.empty();
 
         boolean ready = true;
         boolean inNetwork = true;
@@ -266,14 +259,9 @@ final class MadeUpSegment {
         bench(number).inbox.wake();
     }
 
-    /**
-     * The cable is back, and the speaker joins anew.
-     *
-     * @param wasLive whether its own news is faster than the first exchange, which then lists it as live; otherwise it is not listed
-     */
-    void plugIn(int number, boolean wasLive) {
+    /** The cable is back, and the speaker joins again. */
+    void plugIn(int number) {
         wireSide[number] = 0;
-        hosts.get(number).firstWord = Optional.of(new Reception(now, wasLive, Optional.empty()));
         bench(number).carrier = Optional.of(new Carrier("eth0", true, 0));
         bench(number).gossip.phase(Phase.STARTING, now);
         bench(number).inbox.wake();
@@ -319,7 +307,6 @@ final class MadeUpSegment {
         for (int j = 0; j < hosts.size(); j++) {
             host.heardSince[j] = now;
             host.unheardSince[j] = Long.MAX_VALUE;
-            host.found.put(j, listed(hosts.get(j), number));
         }
     }
 
@@ -341,25 +328,10 @@ final class MadeUpSegment {
         hosts.forEach(host -> host.bench.inbox.serviceChanged(service));
     }
 
-    private static Optional<Peer> listed(Host by, int number) {
-        return Optional.ofNullable(by.bench.gossip.group().peers().get(name(number)));
-    }
-
-    /** It comes to those whom it can reach; that one of them has buried it is enough. While it has somebody in sight it does not come. */
+    /** A member that has no live peer learns of all members from its first push/pull sync. */
     private void receive(Host host, int met) {
         Group group = host.bench.gossip.group();
         if (group.peers().values().stream().noneMatch(peer -> peer.status() == Status.ALIVE)) {
-            List<Peer> found = new ArrayList<>();
-            for (Host other : hosts) {
-                if (gossips(host.number, other.number)) {
-                    host.found.getOrDefault(other.number, Optional.empty()).ifPresent(found::add);
-                }
-            }
-            boolean wasLive = !found.isEmpty() && found.stream().allMatch(Peer::isLive);
-            host.bench.gossip.received(host.firstWord.orElse(
-                    new Reception(now, wasLive, found.stream().findFirst().flatMap(Peer::meta))));
-            host.firstWord = Optional.empty();
-            // An exchange tells of everybody.
             hosts.get(met).bench.gossip.group().peers().forEach((name, peer) -> {
                 if (!name.equals(name(host.number)) && peer.status() == Status.ALIVE) {
                     host.bench.gossip.peer(name, peer);
@@ -426,7 +398,6 @@ final class MadeUpSegment {
                 host.unheardSince[j] = Long.MAX_VALUE;
                 if (host.heardSince[j] == Long.MAX_VALUE) {
                     host.heardSince[j] = now;
-                    host.found.put(j, listed(other, host.number));
                 }
                 Peer known = gossip.group().peers().get(name(j));
                 boolean known1 = known != null && known.status() == Status.SUSPECT;

@@ -10,20 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node whose cable was out takes no address back, whatever gossip tells it first (behaviour 5.9). */
+/** A node whose cable was out takes no address back (behaviour 5.9). */
 class PulledCableTest {
     private static final int ADDRESSES = 12;
 
     @ParameterizedTest
-    @CsvSource({
-        "3, 3000, false",
-        "3, 3000, true",
-        "3, 150000, false",
-        "3, 150000, true",
-        "2, 3000, false",
-        "2, 150000, false"
-    })
-    void addressesStayWhereTheyWent(int nodes, long millisSinceStart, boolean isListedAsLive) {
+    @CsvSource({"3, 3000", "3, 150000", "2, 3000", "2, 150000"})
+    void addressesStayWhereTheyWent(int nodes, long millisSinceStart) {
         SegmentWithHomes lab = new SegmentWithHomes(nodes, ADDRESSES, 1);
         lab.rest(millisSinceStart);
         assertTrue(lab.places().contains(1));
@@ -32,7 +25,7 @@ class PulledCableTest {
         assertFalse(lab.places().contains(1));
         lab.takeMoves();
 
-        lab.speakers().plugIn(1, isListedAsLive);
+        lab.speakers().plugIn(1);
         lab.run(3_000);
         lab.rest(150_000);
 
@@ -51,7 +44,7 @@ class PulledCableTest {
         lab.run(5_000);
 
         for (int node = 0; node < 3; node++) {
-            lab.speakers().plugIn(node, false);
+            lab.speakers().plugIn(node);
             lab.run(500);
         }
         lab.rest(30_000);

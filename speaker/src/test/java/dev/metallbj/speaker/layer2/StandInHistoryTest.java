@@ -91,7 +91,7 @@ class StandInHistoryTest {
         lab.run(millis);
         switch (fault) {
             case UPDATE, CRASH, POWER_CUT -> speakers.start(node);
-            case CABLE -> speakers.plugIn(node, false);
+            case CABLE -> speakers.plugIn(node);
             case DRAIN -> speakers.cordon(node, false);
         }
     }

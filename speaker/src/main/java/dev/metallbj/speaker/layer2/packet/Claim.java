@@ -23,11 +23,6 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
         return !station.equals(mac);
     }
 
-    /** Returns the same claim with the sender's own MAC address. */
-    public Claim ofStation() {
-        return new Claim(ip, station, form, interfaceName);
-    }
-
     /** The kind of frame that carries a claim. */
     public enum Form {
         /** An ARP request whose sender and target are the same address (RFC 5227 section 2.3). */

@@ -13,7 +13,6 @@ import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
@@ -26,35 +25,12 @@ public final class Announcements implements AnnouncedAddresses {
     private final Ipv4Map<Announcement> byIp;
     private final Ipv6Map<Announcement> byIpv6;
 
-    /** The IPs that this node watches without announcing them. Their claims are processed too. */
-    private final Asked asked;
-
     private final Validity validity;
 
-    private Announcements(Ipv4Map<Announcement> byIp, Ipv6Map<Announcement> byIpv6, Asked asked, Validity validity) {
+    private Announcements(Ipv4Map<Announcement> byIp, Ipv6Map<Announcement> byIpv6, Validity validity) {
         this.byIp = byIp;
         this.byIpv6 = byIpv6;
-        this.asked = asked;
         this.validity = validity;
-    }
-
-    private record Asked(Ipv4Map<IpAddress> v4, Ipv6Map<IpAddress> v6) {
-        static final Asked NOTHING = new Asked(new Ipv4Map<>(Map.of()), new Ipv6Map<>(Map.of()));
-
-        static Asked of(Set<IpAddress> ips) {
-            if (ips.isEmpty()) {
-                return NOTHING;
-            }
-            Map<Integer, IpAddress> v4 = new HashMap<>();
-            Map<IpAddress, IpAddress> v6 = new HashMap<>();
-            for (IpAddress ip : ips) {
-                switch (ip.family()) {
-                    case IPV4 -> v4.put(ip.v4Bits(), ip);
-                    case IPV6 -> v6.put(ip, ip);
-                }
-            }
-            return new Asked(new Ipv4Map<>(v4), new Ipv6Map<>(v6));
-        }
     }
 
     /**
@@ -79,7 +55,7 @@ public final class Announcements implements AnnouncedAddresses {
      * @param turnNanos as in {@link #turnNanos}
      */
     public static Announcements none(long turnNanos) {
-        return new Announcements(new Ipv4Map<>(Map.of()), NO_IPV6, Asked.NOTHING, Validity.at(turnNanos));
+        return new Announcements(new Ipv4Map<>(Map.of()), NO_IPV6, Validity.at(turnNanos));
     }
 
     /**
@@ -94,16 +70,6 @@ public final class Announcements implements AnnouncedAddresses {
 
     /** Returns a snapshot of the announcements, which must have distinct IPs. */
     public static Announcements of(Collection<Announcement> announced, Validity validity) {
-        return of(announced, Set.of(), validity);
-    }
-
-    /**
-     * Returns a snapshot that also watches other IPs for claims.
-     *
-     * @param announced the announcements, one per IP
-     * @param asked the IPs to watch without replying for them
-     */
-    public static Announcements of(Collection<Announcement> announced, Set<IpAddress> asked, Validity validity) {
         Map<Integer, Announcement> v4 = HashMap.newHashMap(announced.size());
         Map<IpAddress, Announcement> v6 = new HashMap<>();
         for (Announcement one : announced) {
@@ -112,13 +78,12 @@ public final class Announcements implements AnnouncedAddresses {
                 case IPV6 -> v6.put(one.ip(), one);
             }
         }
-        return new Announcements(
-                new Ipv4Map<>(v4), v6.isEmpty() ? NO_IPV6 : new Ipv6Map<>(v6), Asked.of(asked), validity);
+        return new Announcements(new Ipv4Map<>(v4), v6.isEmpty() ? NO_IPV6 : new Ipv6Map<>(v6), validity);
     }
 
     /** Returns a snapshot with the same content and a later validity. */
     public Announcements with(Validity later) {
-        return new Announcements(byIp, byIpv6, asked, later);
+        return new Announcements(byIp, byIpv6, later);
     }
 
     /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */
@@ -180,15 +145,14 @@ public final class Announcements implements AnnouncedAddresses {
         return here ? Presence.HERE : Presence.ELSEWHERE;
     }
 
-    /** Returns whether claims for the IP matter, because it is announced or being probed. */
     @Override
     public boolean watches(int ip) {
-        return byIp.contains(ip) || asked.v4.contains(ip);
+        return byIp.contains(ip);
     }
 
     @Override
     public boolean watches(long high, long low) {
-        return byIpv6.contains(high, low) || asked.v6.contains(high, low);
+        return byIpv6.contains(high, low);
     }
 
     /** Returns whether claims matter for an IP of either family. */

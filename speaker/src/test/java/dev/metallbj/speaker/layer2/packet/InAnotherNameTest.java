@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,7 +67,7 @@ class InAnotherNameTest {
         Claim read = Claim.read(claim, claim.length, "eth0").orElseThrow();
         assertEquals(new Claim(IP, OWNER, OWN, Claim.Form.GRATUITOUS_REPLY, "eth0"), read);
         assertTrue(read.isInAnotherName());
-        assertEquals(new Claim(IP, OWN, Claim.Form.GRATUITOUS_REPLY, "eth0"), read.ofStation());
+        assertEquals(OWN, read.station());
     }
 
     @Test
