@@ -276,7 +276,7 @@ class ForeignHostTest {
 
     private void answer(String interfaceName, ArpPacket packet) {
         boolean isProbe = packet.senderIp().equals(IpAddress.parse("0.0.0.0"));
-        if (foreignAnswers && isProbe && bench.published.get().watches(packet.targetIp())) {
+        if (foreignAnswers && isProbe) {
             bench.inbox.offer(new Claim(packet.targetIp(), answerer, Claim.Form.REPLY, interfaceName));
         }
     }
