@@ -83,6 +83,9 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
 
     /** Resets the highest resourceVersion after a relist, because etcd may have been restored to an older state. */
     public void startAgain() {
+        if (newest.get() == 0) {
+            return; // Nothing to reset, and JOSDK may not have started its informer yet.
+        }
         long highest = 0;
         for (Service service : all()) {
             highest = Math.max(highest, number(service.resourceVersion()));
