@@ -49,6 +49,7 @@ class StrictApplyIT {
 
     @ParameterizedTest
     @MethodSource("versions")
+    @Tag("release")
     void aFullCopyOfMetalLbsDefaultsApplies(String version) {
         String copy = MetalLbDefaults.file(version);
         apply(rendered(copy));

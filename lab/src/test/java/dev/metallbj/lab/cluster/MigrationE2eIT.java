@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * and only replacing everything at once delays new clients.
  */
 @NeedsCluster
+@Tag("release")
 class MigrationE2eIT {
     /** On a busy machine, ARP requests can go unanswered briefly even without a migration. */
     private static final Duration MAX_BRIEF_OUTAGE = Duration.ofSeconds(1);
