@@ -1,10 +1,10 @@
 package dev.metallbj.speaker.layer2.packet;
 
-import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
