@@ -58,6 +58,11 @@ public record Group(Phase phase, long joinedAt, Map<String, Peer> peers, long co
         public boolean isOriginal() {
             return meta.isEmpty();
         }
+
+        /** Returns whether the speaker has reported that it is exiting and that another will start on its node. */
+        public boolean isReplaced() {
+            return meta.filter(reported -> reported.absence().isReplaced()).isPresent();
+        }
     }
 
     public Group {

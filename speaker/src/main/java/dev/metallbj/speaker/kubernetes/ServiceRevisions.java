@@ -2,9 +2,12 @@ package dev.metallbj.speaker.kubernetes;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.Change;
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
+import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Objects;
 
 /**
  * Tracks the newest resourceVersions that were read. Written by the client's callback thread, and read by any thread.
@@ -19,7 +22,7 @@ final class ServiceRevisions {
         return newest;
     }
 
-    /** Records a change of a Node or an EndpointSlice. */
+    /** Records the resourceVersion of a changed object. */
     void observe(Change<? extends HasMetadata> change) {
         observe(
                 revision(change.object()),
@@ -32,12 +35,11 @@ final class ServiceRevisions {
     }
 
     private static long revision(HasMetadata object) {
-        String version = object.getMetadata().getResourceVersion();
-        try {
-            return version == null ? 0 : Long.parseLong(version);
-        } catch (NumberFormatException e) {
-            return 0; // The API does not guarantee a numeric resourceVersion.
-        }
+        // A BriefObject would copy all of its metadata.
+        return object instanceof BriefObject brief
+                ? brief.revision()
+                : ResourceVersions.number(
+                        Objects.requireNonNullElse(object.getMetadata().getResourceVersion(), ""));
     }
 
     Revisions read() {
@@ -48,7 +50,7 @@ final class ServiceRevisions {
     void accept(Change<Service> change) {
         Service service = change.object();
         long revision = service.revision();
-        observe(revision, change.before().map(Service::revision).orElse(0L));
+        observe(change);
         if (change.kind() == Change.Kind.DELETED) {
             return; // A deleted object is reported in its last state.
         }

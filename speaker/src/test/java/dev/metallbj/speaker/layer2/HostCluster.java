@@ -36,16 +36,6 @@ final class HostCluster extends FakeCluster {
     }
 
     @Override
-    public long revision() {
-        return revisions().services();
-    }
-
-    @Override
-    public boolean isReady(String node) {
-        return true;
-    }
-
-    @Override
     public boolean isRead() {
         return all.isRead();
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
@@ -73,7 +74,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
      * @return also true for a version that is not a number and cannot be compared
      */
     public boolean hasSeen(String resourceVersion) {
-        return newest.get() >= number(resourceVersion);
+        return newest.get() >= ResourceVersions.number(resourceVersion);
     }
 
     /** The highest resource version that the watch has seen; 0 where they are no numbers. Any thread. */
@@ -88,7 +89,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         }
         long highest = 0;
         for (Service service : all()) {
-            highest = Math.max(highest, number(service.resourceVersion()));
+            highest = Math.max(highest, ResourceVersions.number(service.resourceVersion()));
         }
         newest.set(highest);
     }
@@ -103,15 +104,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
 
     private void saw(Service service) {
         follower.accept(ServiceViews.key(service));
-        newest.accumulateAndGet(number(service.resourceVersion()), Math::max);
-    }
-
-    private static long number(String resourceVersion) {
-        try {
-            return Long.parseLong(resourceVersion);
-        } catch (NumberFormatException opaque) {
-            return 0;
-        }
+        newest.accumulateAndGet(ResourceVersions.number(service.resourceVersion()), Math::max);
     }
 
     @Override

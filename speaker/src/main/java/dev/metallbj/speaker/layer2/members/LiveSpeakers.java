@@ -99,9 +99,11 @@ public final class LiveSpeakers {
      */
     private static Set<String> staying(Group group) {
         Set<String> staying = group.live();
-        group.peers()
-                .forEach((name, peer) ->
-                        peer.meta().filter(meta -> meta.absence().isReplaced()).ifPresent(_ -> staying.remove(name)));
+        group.peers().forEach((name, peer) -> {
+            if (peer.isReplaced()) {
+                staying.remove(name);
+            }
+        });
         return staying;
     }
 

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * silent or whose owner ranks lower, and gives it up when it hears a better node announce it. The diagram is in
  * docs/development/ownership.md.
  *
- * <p>Events only record what was observed. {@link #step} then makes the transitions, and may be called at any time.
- * Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ * <p>{@link #step} makes the transitions, and may be called at any time. The other methods record what was observed,
+ * except that an owner yields, or starts to release, as soon as it hears a better node.
+ *
+ * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 final class Ownership {
     /** The states. */

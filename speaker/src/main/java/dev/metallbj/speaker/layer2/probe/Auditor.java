@@ -110,8 +110,7 @@ public final class Auditor {
                         && now - neighbor.heardAt > INTERVAL
                         && !neighbor.isBusy()
                         && neighbors.repliesToLivenessProbes(node))
-                .ifPresent(neighbor -> prober.probe(
-                        node, new Target(LivenessProbe.TARGET, interfaceName), ProbeRateLimiter.Purpose.BACKGROUND));
+                .ifPresent(neighbor -> probe(neighbor, LivenessProbe.TARGET));
     }
 
     private void auditClosely(Neighbor neighbor, int count, long now) {
@@ -120,10 +119,7 @@ public final class Auditor {
             if (!neighbor.isBusy() || neighbors.isLive(neighbor.node)) {
                 // A tie-break needs a recent reply, also from a speaker whose only IPs are the disputed ones.
                 if (!sample(neighbor, count) && !neighbors.isLive(neighbor.node)) {
-                    prober.probe(
-                            neighbor.node,
-                            new Target(LivenessProbe.TARGET, neighbor.interfaceName),
-                            ProbeRateLimiter.Purpose.BACKGROUND);
+                    probe(neighbor, LivenessProbe.TARGET);
                 }
             }
         }
@@ -151,9 +147,7 @@ public final class Auditor {
                 .forEach(neighbor -> audit(neighbor, now));
         if (hasUnknownSpeakers) {
             // Its MAC address is unknown too. It replies to a broadcast if it announces the same IP.
-            samples.own(interfaceName)
-                    .ifPresent(ip -> prober.probe(
-                            Neighbors.EVERYONE, new Target(ip, interfaceName), ProbeRateLimiter.Purpose.BACKGROUND));
+            samples.own(interfaceName).ifPresent(ip -> probe(neighbors.get(Neighbors.EVERYONE, interfaceName), ip));
         }
     }
 
@@ -175,18 +169,18 @@ public final class Auditor {
                 && now - neighbors.statusSince(neighbor.node) >= STARTUP_GRACE_PERIOD
                 && sample(neighbor, 1);
         if (!announces) {
-            prober.probe(
-                    neighbor.node,
-                    new Target(LivenessProbe.TARGET, neighbor.interfaceName),
-                    ProbeRateLimiter.Purpose.BACKGROUND);
+            probe(neighbor, LivenessProbe.TARGET);
         }
     }
 
     private boolean sample(Neighbor neighbor, int count) {
         List<IpAddress> ips = samples.next(neighbor.node, neighbor.interfaceName, count);
-        ips.forEach(ip -> prober.probe(
-                neighbor.node, new Target(ip, neighbor.interfaceName), ProbeRateLimiter.Purpose.BACKGROUND));
+        ips.forEach(ip -> probe(neighbor, ip));
         return !ips.isEmpty();
+    }
+
+    private void probe(Neighbor neighbor, IpAddress ip) {
+        prober.probe(neighbor.node, new Target(ip, neighbor.interfaceName), ProbeRateLimiter.Purpose.BACKGROUND);
     }
 
     /** Returns when {@link #tick} has work next. */

@@ -156,10 +156,7 @@ public final class Neighbors {
         Peer peer = group.peers().get(node);
         return peer != null
                 && (peer.status() == Status.LEFT && now - peer.since() < LEAVE_TIMEOUT
-                        || peer.isLive()
-                                && meta(node)
-                                        .filter(meta -> meta.absence().isReplaced())
-                                        .isPresent());
+                        || peer.isLive() && peer.isReplaced());
     }
 
     /** Returns whether gossip considers the node's speaker alive or suspect. */

@@ -92,8 +92,7 @@ public final class StandIns {
             if (peer.isLive()) {
                 peer.meta().ifPresent(meta -> meta.interfaces().forEach(each -> liveSpeakers.add(each.mac())));
             }
-            boolean replaced =
-                    peer.meta().filter(meta -> meta.absence().isReplaced()).isPresent();
+            boolean replaced = peer.isReplaced();
             if (peer.status() == Status.ALIVE && !replaced) {
                 returned(name);
                 return;
