@@ -88,7 +88,7 @@ final class SpeakerGossip {
                         cluster::isNodeUp,
                         inbox::wake,
                         health.loop("gossip")::turned,
-                        inbox::testified,
+                        inbox::spoofCheckAcknowledged,
                         gossipMetrics,
                         new GossipProblemListener() {
                             @Override

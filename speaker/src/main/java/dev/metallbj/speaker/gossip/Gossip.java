@@ -25,7 +25,7 @@ public interface Gossip {
     void describe(MemberMeta meta);
 
     /** Acknowledges a live speaker's anti-spoofing check. Delivery is not guaranteed. */
-    void testify(String node, MacAddress station);
+    void acknowledgeSpoofCheck(String node, MacAddress station);
 
     /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */
     void successions(Set<String> nodes);
@@ -63,7 +63,7 @@ public interface Gossip {
         public void describe(MemberMeta meta) {}
 
         @Override
-        public void testify(String node, MacAddress station) {}
+        public void acknowledgeSpoofCheck(String node, MacAddress station) {}
 
         @Override
         public void successions(Set<String> nodes) {}

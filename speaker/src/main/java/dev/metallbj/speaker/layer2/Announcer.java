@@ -245,7 +245,7 @@ public final class Announcer {
     }
 
     private void hear(long previousTurn) {
-        around.inbox().drainTestimonies(stages.planner().standIns()::testified);
+        around.inbox().drainSpoofCheckAcks(stages.planner().standIns()::spoofCheckAcknowledged);
         // Their earliest possible time applies. Otherwise a dead node's last claim would look like a sign of life.
         around.inbox().drainObserved(claim -> stages.listener().hear(claim, seen.links(), previousTurn));
         List<Claim> claims = new ArrayList<>();

@@ -30,7 +30,7 @@ public final class Inbox {
 
     private final Set<String> services = ConcurrentHashMap.newKeySet();
     private final ArrayBlockingQueue<Claim> claims = new ArrayBlockingQueue<>(CLAIMS);
-    private final Set<MacAddress> testimonies = ConcurrentHashMap.newKeySet();
+    private final Set<MacAddress> spoofCheckAcks = ConcurrentHashMap.newKeySet();
     private final Map<Target, Claim> observed = new ConcurrentHashMap<>();
     private volatile Predicate<IpAddress> urgent = _ -> true;
     private volatile boolean cluster;
@@ -84,9 +84,9 @@ public final class Inbox {
     }
 
     /** Records that another speaker has acknowledged the anti-spoofing check sent from this MAC address. */
-    public void testified(MacAddress station) {
-        if (testimonies.size() < CLAIMS) {
-            testimonies.add(station);
+    public void spoofCheckAcknowledged(MacAddress station) {
+        if (spoofCheckAcks.size() < CLAIMS) {
+            spoofCheckAcks.add(station);
             wake();
         }
     }
@@ -129,9 +129,9 @@ public final class Inbox {
         }
     }
 
-    /** Removes and passes on the MAC addresses recorded by {@link #testified}. */
-    void drainTestimonies(Consumer<MacAddress> target) {
-        for (Iterator<MacAddress> stations = testimonies.iterator(); stations.hasNext(); ) {
+    /** Removes and passes on the MAC addresses recorded by {@link #spoofCheckAcknowledged}. */
+    void drainSpoofCheckAcks(Consumer<MacAddress> target) {
+        for (Iterator<MacAddress> stations = spoofCheckAcks.iterator(); stations.hasNext(); ) {
             target.accept(stations.next());
             stations.remove();
         }

@@ -181,7 +181,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
                             Links.NONE,
                             now + i * QUESTION_NANOS);
         }
-        stages.planner().standIns().testified(LINK.mac());
+        stages.planner().standIns().spoofCheckAcknowledged(LINK.mac());
     }
 
     private static Config madeUpConfig() {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param isNodeUp whether the node reports to Kubernetes, in which case its speaker should be running
  * @param onChange called after a new group snapshot is published
  * @param turned called in each loop iteration, at least every few seconds
- * @param testimonies receives the MAC address of each interface whose anti-spoofing check was acknowledged
+ * @param spoofCheckAcks receives the MAC address of each interface whose anti-spoofing check was acknowledged
  */
 public record GossipCallbacks(
         Supplier<? extends Collection<SpeakerPod>> pods,
@@ -24,7 +24,7 @@ public record GossipCallbacks(
         Predicate<String> isNodeUp,
         Runnable onChange,
         Runnable turned,
-        Consumer<MacAddress> testimonies,
+        Consumer<MacAddress> spoofCheckAcks,
         MemberlistMetrics metrics,
         GossipProblemListener problems) {
     /** Creates the callbacks for a group outside a cluster, in which every member counts. */

@@ -191,7 +191,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     @Override
-    public void testify(String node, MacAddress station) {
+    public void acknowledgeSpoofCheck(String node, MacAddress station) {
         agent.tell(node, new SpoofCheckAck(station).encode());
     }
 
@@ -273,7 +273,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void told(Bytes content) {
-            SpoofCheckAck.decode(content).ifPresent(said -> ports.testimonies().accept(said.station()));
+            SpoofCheckAck.decode(content)
+                    .ifPresent(said -> ports.spoofCheckAcks().accept(said.station()));
         }
 
         @Override

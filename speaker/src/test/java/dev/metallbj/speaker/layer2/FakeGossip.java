@@ -26,8 +26,8 @@ final class FakeGossip implements Gossip {
     private final Map<String, Peer> peers = new TreeMap<>();
     private Group group = Group.OFF;
     private long confirmedAt = Long.MIN_VALUE / 2;
-    final List<String> testimonies = new ArrayList<>();
-    BiConsumer<String, MacAddress> onTestify = (_, _) -> {};
+    final List<String> spoofCheckAcks = new ArrayList<>();
+    BiConsumer<String, MacAddress> onAcknowledge = (_, _) -> {};
     boolean opened;
     boolean left;
     int rejoins;
@@ -106,9 +106,9 @@ final class FakeGossip implements Gossip {
     }
 
     @Override
-    public void testify(String node, MacAddress station) {
-        testimonies.add(node + " " + station);
-        onTestify.accept(node, station);
+    public void acknowledgeSpoofCheck(String node, MacAddress station) {
+        spoofCheckAcks.add(node + " " + station);
+        onAcknowledge.accept(node, station);
     }
 
     @Override

@@ -109,14 +109,14 @@ final class MadeUpSegment {
             one.onSend = (_, packet) -> transmit(number, packet);
             one.neighbours = neighbours;
             one.gossip.phase(phase, now);
-            one.gossip.onTestify = this::testify;
+            one.gossip.onAcknowledge = this::acknowledgeSpoofCheck;
             return one;
         }
 
-        private void testify(String to, MacAddress station) {
+        private void acknowledgeSpoofCheck(String to, MacAddress station) {
             for (Host other : hosts) {
                 if (name(other.number).equals(to) && gossips(number, other.number)) {
-                    other.bench.inbox.testified(station);
+                    other.bench.inbox.spoofCheckAcknowledged(station);
                 }
             }
         }

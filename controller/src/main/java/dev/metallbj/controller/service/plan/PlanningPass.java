@@ -47,7 +47,7 @@ final class PlanningPass {
      *
      * @param now monotonic nanoseconds
      */
-    record Moment(ReassignmentGracePeriod patience, long now) {}
+    record Moment(ReassignmentGracePeriod gracePeriod, long now) {}
 
     /**
      * Prepares the pass.
@@ -194,7 +194,7 @@ final class PlanningPass {
         }
         return returning(
                 List.of(),
-                moment.get().patience().untilPoolIsBack(pool, moment.get().now()));
+                moment.get().gracePeriod().untilPoolIsBack(pool, moment.get().now()));
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
@@ -207,7 +207,7 @@ final class PlanningPass {
         }
         return returning(
                 current,
-                moment.get().patience().untilOthersFollow(key, moment.get().now()));
+                moment.get().gracePeriod().untilOthersFollow(key, moment.get().now()));
     }
 
     private static Optional<Waiting> returning(List<IpAddress> shared, OptionalLong until) {

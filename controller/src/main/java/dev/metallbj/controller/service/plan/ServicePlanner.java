@@ -43,7 +43,7 @@ public final class ServicePlanner {
     // The IPs in the status when a write was planned. While the status still lists them, the cache does not show the
     // write yet, and the allocator is authoritative.
     private final Map<ServiceKey, List<String>> unseenWrites = new HashMap<>();
-    private final ReassignmentGracePeriod patience;
+    private final ReassignmentGracePeriod gracePeriod;
     private Optional<String> oldConfigMap = Optional.empty();
 
     /** @param lbClass the value of {@code --lb-class}; empty = Services without a class are ours */
@@ -53,7 +53,7 @@ public final class ServicePlanner {
 
     /** @param gracePeriod replaces {@link #GRACE_PERIOD} */
     public ServicePlanner(Allocator allocator, String lbClass, Duration gracePeriod) {
-        this.patience = new ReassignmentGracePeriod(gracePeriod);
+        this.gracePeriod = new ReassignmentGracePeriod(gracePeriod);
         this.allocator = allocator;
         this.lbClass = lbClass;
     }
@@ -79,7 +79,7 @@ public final class ServicePlanner {
      * <p>Pending Services then reserve their previous IPs, ahead of Services that never had one (behaviour 4.8).
      */
     public void adopt(Collection<ServiceView> services) {
-        patience.poolsChanged(allocator::hasPool);
+        gracePeriod.poolsChanged(allocator::hasPool);
         List<ServiceView> oldestFirst = new ArrayList<>();
         for (ServiceView service : services) {
             if (isOurs(service) && service.isLoadBalancer() && isToBeAdopted(service)) {
@@ -123,7 +123,7 @@ public final class ServicePlanner {
      * @param now monotonic nanoseconds
      */
     public Plan plan(ServiceView service, long now) {
-        return plan(service, Optional.of(new PlanningPass.Moment(patience, now)));
+        return plan(service, Optional.of(new PlanningPass.Moment(gracePeriod, now)));
     }
 
     private Plan plan(ServiceView service, Optional<PlanningPass.Moment> moment) {
@@ -132,7 +132,7 @@ public final class ServicePlanner {
         boolean waits =
                 plan.waiting().filter(Waiting.ForReturn.class::isInstance).isPresent();
         if (plan.after().isPresent() && !waits) {
-            patience.settled(key);
+            gracePeriod.settled(key);
         }
         boolean gives = plan.after().isPresent()
                 && plan.write().isPresent()
@@ -159,7 +159,7 @@ public final class ServicePlanner {
     /** Releases the IPs of a Service that was deleted or is no longer ours. The plan has no write and no Events. */
     public Plan forget(ServiceKey service) {
         unseenWrites.remove(service);
-        patience.settled(service);
+        gracePeriod.settled(service);
         Optional<Assignment> freed = allocator.unassign(service);
         return new Plan(service, Optional.empty(), List.of(), Optional.empty(), freed, Optional.empty());
     }

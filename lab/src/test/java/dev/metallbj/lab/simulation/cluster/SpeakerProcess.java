@@ -133,7 +133,7 @@ public final class SpeakerProcess {
                 cache::isReady,
                 this::wake,
                 () -> {},
-                station -> runAndWake(() -> inbox.testified(station)),
+                station -> runAndWake(() -> inbox.spoofCheckAcknowledged(station)),
                 new MemberlistMetrics(metrics),
                 (_, _) -> {});
     }

@@ -76,7 +76,7 @@ public final class ClaimListener {
         }
         Optional<String> sender = speaker(claim.station(), now);
         if (claim.form() == Claim.Form.PASSAGE_TEST) {
-            sender.ifPresent(speaker -> gossip.testify(speaker, claim.station()));
+            sender.ifPresent(speaker -> gossip.acknowledgeSpoofCheck(speaker, claim.station()));
             return;
         }
         // A proxy that is not a speaker, such as an EVPN fabric, may reply with a speaker's MAC address.

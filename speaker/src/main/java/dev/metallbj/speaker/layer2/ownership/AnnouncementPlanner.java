@@ -195,7 +195,7 @@ public final class AnnouncementPlanner {
         unannounced.close(name);
         if (service != null) {
             table.replace(service, List.of());
-            context.standIns.release(name, Ownership.NOBODY);
+            context.standIns.release(name, Ownership.NO_NODE);
             foreign.release(name);
             newEndpoints.forget(name);
             takenOver.remove(name);
@@ -221,7 +221,7 @@ public final class AnnouncementPlanner {
 
         Situation situation = new Situation(context, service, view, now);
         String previousWinner = service.winner;
-        service.winner = situation.decision().winnerIfAny().orElse(Ownership.NOBODY);
+        service.winner = situation.decision().winnerIfAny().orElse(Ownership.NO_NODE);
         service.isCandidate = situation.ranking().contains(node);
         if (!view.home().equals(service.home)) {
             service.homeRequested = !previousIps.isEmpty()
@@ -381,7 +381,7 @@ public final class AnnouncementPlanner {
         String owner =
                 ownerships.isEmpty() ? service.winner : ownerships.getFirst().owner();
         return owner.equals(node) || owner.equals(Ownership.UNKNOWN) || !context.mayTakeOver && ownerships.isEmpty()
-                ? Ownership.NOBODY
+                ? Ownership.NO_NODE
                 : owner;
     }
 
@@ -456,7 +456,7 @@ public final class AnnouncementPlanner {
     /** Gossip probes a speaker more often if this one is next in line for one of its IPs. */
     private void updateWatched(ServiceState service, Situation situation) {
         String replier = service.ownerships.isEmpty()
-                ? Ownership.NOBODY
+                ? Ownership.NO_NODE
                 : service.ownerships.getFirst().replier();
         boolean isNext = situation.ranking().stream()
                 .filter(candidate -> !candidate.equals(replier))
@@ -464,7 +464,7 @@ public final class AnnouncementPlanner {
                 .map(node::equals)
                 .orElse(service.isCandidate);
         String speaker =
-                isNext && !replier.equals(node) && !replier.equals(Ownership.UNKNOWN) ? replier : Ownership.NOBODY;
+                isNext && !replier.equals(node) && !replier.equals(Ownership.UNKNOWN) ? replier : Ownership.NO_NODE;
         watchedChanged |= !speaker.equals(service.watched);
         service.watched = speaker;
     }

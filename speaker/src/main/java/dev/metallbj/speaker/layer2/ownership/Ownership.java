@@ -41,7 +41,7 @@ final class Ownership {
     static final long NEVER = Long.MAX_VALUE;
 
     /** In place of a node name: no node announces the IP. */
-    static final String NOBODY = "";
+    static final String NO_NODE = "";
 
     /** In place of a node name: this speaker has just started, or the interface has just come up. */
     static final String UNKNOWN = "?";
@@ -81,10 +81,10 @@ final class Ownership {
     private long heardAt = NOT_HEARD;
 
     /** The higher-ranked node that this speaker is waiting for, or has waited for in vain. */
-    private String awaited = NOBODY;
+    private String awaited = NO_NODE;
 
     /** The node that is being probed. */
-    private String probed = NOBODY;
+    private String probed = NO_NODE;
 
     /** When to probe. While releasing, when the release began. */
     private long time = NEVER;
@@ -100,7 +100,7 @@ final class Ownership {
 
     private @Nullable Contest contest;
 
-    /** @param owner {@link #NOBODY} for a new IP, otherwise {@link #UNKNOWN} */
+    /** @param owner {@link #NO_NODE} for a new IP, otherwise {@link #UNKNOWN} */
     Ownership(IpAddress ip, String interfaceName, String owner) {
         this.ip = ip;
         this.interfaceName = interfaceName;
@@ -147,7 +147,7 @@ final class Ownership {
     /** Steps while this speaker does not reply. Returns the node to probe, if any. */
     private String follow(Situation situation) {
         List<String> order = situation.order(interfaceName);
-        String first = order.isEmpty() ? NOBODY : order.getFirst();
+        String first = order.isEmpty() ? NO_NODE : order.getFirst();
         boolean ranksFirst = situation.isSelf(first);
         boolean isCandidate = order.contains(situation.self());
         deferring &= ranksFirst;
@@ -157,7 +157,7 @@ final class Ownership {
             if (!situation.isProbingElsewhere(this)) {
                 take(situation, first, "no other node replies");
             }
-            return NOBODY;
+            return NO_NODE;
         }
         unclaimed = false;
         if (replier.equals(UNKNOWN)) {
@@ -168,22 +168,22 @@ final class Ownership {
             } else {
                 take(situation, first, "this node ranks first");
             }
-            return NOBODY;
+            return NO_NODE;
         }
-        if (replier.equals(NOBODY) || situation.hasStopped(replier, interfaceName)) {
+        if (replier.equals(NO_NODE) || situation.hasStopped(replier, interfaceName)) {
             if (ranksFirst) {
                 take(situation, first, "the IP has no owner");
             } else {
                 await(situation, order);
             }
-            return NOBODY;
+            return NO_NODE;
         }
         if (situation.diedAfter(replier, heardAt)) {
             if (isCandidate) {
                 return replier;
             }
             presume(situation, first);
-            return NOBODY;
+            return NO_NODE;
         }
 
         // A live owner does not keep an IP that it won only in a tie-break, or only on some of the interfaces.
@@ -192,18 +192,18 @@ final class Ownership {
         boolean ownerKeepsIp = !disputed && situation.keeps(owner, replier, !ranksFirst || deferring);
         if (ranksFirst && !ownerKeepsIp && situation.viewOf(replier) != lostWithView) {
             take(situation, first, "the owner ranks lower");
-            return NOBODY;
+            return NO_NODE;
         }
         if (ranksFirst && heardAt == NOT_HEARD) {
             return Neighbors.EVERYONE;
         }
         deferring = ranksFirst && ownerKeepsIp;
         if (ownerKeepsIp && heardAt != NOT_HEARD) {
-            awaited = NOBODY;
+            awaited = NO_NODE;
         } else if (!ownerKeepsIp && !ranksFirst && !first.equals(awaited)) {
             await(situation, order);
         }
-        return isCandidate ? probeIfDue(situation) : NOBODY;
+        return isCandidate ? probeIfDue(situation) : NO_NODE;
     }
 
     private String probeIfDue(Situation situation) {
@@ -211,12 +211,12 @@ final class Ownership {
             // A node that is still working through its Services gets more time.
             time = Math.max(time, situation.tookIpAt(replier, interfaceName) + DELAY_PER_RANK);
         }
-        return situation.now() < time ? NOBODY : heardAt == NOT_HEARD ? Neighbors.EVERYONE : replier;
+        return situation.now() < time ? NO_NODE : heardAt == NOT_HEARD ? Neighbors.EVERYONE : replier;
     }
 
     /** Expects the first node to claim the IP. Its silence counts only if this node would hear all higher ranks. */
     private void await(Situation situation, List<String> order) {
-        presume(situation, order.isEmpty() ? NOBODY : order.getFirst());
+        presume(situation, order.isEmpty() ? NO_NODE : order.getFirst());
         awaited = replier;
         int rank = order.indexOf(situation.self());
         if (rank > 0 && situation.canHearAll(order.subList(0, rank), interfaceName)) {
@@ -242,7 +242,7 @@ final class Ownership {
     /** Continues to announce an IP that another Service on this node has announced until now. */
     void inherit(Situation situation, String inheritedOwner) {
         owner = inheritedOwner;
-        announce(situation, NOBODY, "a Service that shares the IP announced it");
+        announce(situation, NO_NODE, "a Service that shares the IP announced it");
     }
 
     private void announce(Situation situation, String passedOver, String reason) {
@@ -252,7 +252,7 @@ final class Ownership {
         deferring = false;
         lostWithView = NO_VIEW;
         time = NEVER;
-        probe(situation, NOBODY);
+        probe(situation, NO_NODE);
         enter(situation, State.ANNOUNCING, reason);
     }
 
@@ -278,7 +278,7 @@ final class Ownership {
                 release(situation, first);
             }
         } else if (state == State.ANNOUNCING || situation.isLive(awaited) || !situation.isOutrankedBy(awaited)) {
-            announce(situation, NOBODY, "this node ranks first");
+            announce(situation, NO_NODE, "this node ranks first");
         }
         if (state == State.RELEASING) {
             return releasing(situation, limit);
@@ -290,7 +290,7 @@ final class Ownership {
     private void release(Situation situation, String node) {
         awaited = node;
         time = situation.now();
-        probe(situation, NOBODY);
+        probe(situation, NO_NODE);
         enter(situation, State.RELEASING, "node " + node + " should take over");
     }
 
@@ -300,7 +300,7 @@ final class Ownership {
             situation.withdrawn(limit == 0 ? "notOwner" : "handedOverUnseen");
             owner = awaited;
             presume(situation, awaited);
-            probe(situation, NOBODY);
+            probe(situation, NO_NODE);
             enter(situation, State.IDLE, "a claim cannot be awaited");
             return NEVER;
         }
@@ -311,7 +311,7 @@ final class Ownership {
         if (elapsed < RELEASE_PROBE_DELAY) {
             return time + Math.min(limit, RELEASE_PROBE_DELAY);
         }
-        probe(situation, situation.canProbe(awaited, interfaceName) ? awaited : NOBODY);
+        probe(situation, situation.canProbe(awaited, interfaceName) ? awaited : NO_NODE);
         return time + Math.min(limit, RELEASE_TIMEOUT);
     }
 
@@ -362,11 +362,11 @@ final class Ownership {
         situation.withdrawn("claimedByNewOwner");
         replier = node;
         owner = named;
-        awaited = NOBODY;
+        awaited = NO_NODE;
         contest = null;
         heardAt = situation.now();
         time = situation.canProbe(node, interfaceName) ? heardAt + RECHECK_DELAY : NEVER;
-        probe(situation, NOBODY);
+        probe(situation, NO_NODE);
         enter(situation, State.IDLE, "yielded to node " + node + ": " + reason);
     }
 
@@ -399,7 +399,7 @@ final class Ownership {
             time = NEVER;
             return true;
         }
-        probed = NOBODY;
+        probed = NO_NODE;
         enter(situation, State.IDLE, "");
         if (broadcast) {
             unclaimed = true;
@@ -410,7 +410,7 @@ final class Ownership {
             heardAt = NOT_HEARD;
             time = Math.min(time, situation.now() + Math.max(0, others.indexOf(situation.self())) * DELAY_PER_RANK);
         } else {
-            replier = NOBODY;
+            replier = NO_NODE;
         }
         return true;
     }
@@ -459,7 +459,7 @@ final class Ownership {
     private String describe() {
         return switch (replier) {
             case UNKNOWN -> "the owner is unknown";
-            case NOBODY -> "the IP has no owner";
+            case NO_NODE -> "the IP has no owner";
             default -> (heardAt == NOT_HEARD ? "expected to announce: " : "last heard to announce: ") + replier;
         };
     }

@@ -31,13 +31,13 @@ final class ServiceState {
     boolean homeRequested;
 
     /** The first node of the ranking; empty if there is none. */
-    String winner = Ownership.NOBODY;
+    String winner = Ownership.NO_NODE;
 
     /** The node that receives the Service's traffic, or last did. */
-    String leader = Ownership.NOBODY;
+    String leader = Ownership.NO_NODE;
 
     /** The speaker from which this one would take over; empty if another node would. */
-    String watched = Ownership.NOBODY;
+    String watched = Ownership.NO_NODE;
 
     /** Whether the API allowed any node to announce the Service at the last evaluation. */
     boolean wasAnnounceable;

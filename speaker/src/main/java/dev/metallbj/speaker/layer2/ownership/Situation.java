@@ -52,7 +52,7 @@ final class Situation {
     private final ServiceView rankedView;
 
     private final Decision decision;
-    private String standInFor = Ownership.NOBODY;
+    private String standInFor = Ownership.NO_NODE;
     private Verdict standIn = Verdict.NO;
 
     Situation(PlanningContext context, ServiceState service, ServiceView view, long now) {
@@ -61,13 +61,13 @@ final class Situation {
         this.service = service;
         this.view = view;
         this.now = now;
-        Decision elected = context.elections.decide(service, view, Ownership.NOBODY);
+        Decision elected = context.elections.decide(service, view, Ownership.NO_NODE);
         boolean needsStandIn = elected instanceof Decision.Nobody
                 && (context.replaced && service.isHeld()
                         || context.standIns.isPossible(service.leader, now) && keeps(service.leader));
         this.rankedView = needsStandIn && rules().standsIn() ? view.fromAnywhere() : view;
         this.decision =
-                rankedView.equals(view) ? elected : context.elections.decide(service, rankedView, Ownership.NOBODY);
+                rankedView.equals(view) ? elected : context.elections.decide(service, rankedView, Ownership.NO_NODE);
     }
 
     Decision decision() {
@@ -180,7 +180,7 @@ final class Situation {
         return neighbors.replyingWithoutGossip(interfaceName).stream()
                 .filter(node -> wins(node, view))
                 .findFirst()
-                .orElse(Ownership.NOBODY);
+                .orElse(Ownership.NO_NODE);
     }
 
     /** Returns whether a speaker that starts has to probe before it announces an IP for which it ranks first. */
@@ -301,7 +301,7 @@ final class Situation {
 
     /** Returns the node for which this evaluation has requested a stand-in. */
     String requestedStandIn() {
-        return standIn == Verdict.NO ? Ownership.NOBODY : standInFor;
+        return standIn == Verdict.NO ? Ownership.NO_NODE : standInFor;
     }
 
     void withdrawn(String reason) {

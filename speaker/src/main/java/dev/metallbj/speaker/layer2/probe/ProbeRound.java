@@ -14,7 +14,7 @@ public final class ProbeRound {
         /** For a speaker that gossip suspects too. Clients are waiting for the result. */
         FAST(3, 50),
         /** For a speaker that gossip considers alive. With 20% loss, fewer than one in a million rounds is silent. */
-        PATIENT(14, 100);
+        SLOW(14, 100);
 
         private final int probes;
         private final long interval;

@@ -144,7 +144,7 @@ public final class Prober {
         if (ip.equals(LivenessProbe.TARGET) && !expected) {
             return Pace.SINGLE;
         }
-        return alive ? Pace.PATIENT : Pace.FAST;
+        return alive ? Pace.SLOW : Pace.FAST;
     }
 
     /** A live speaker may simply not announce the probed IP. It is silent only if it also ignores liveness probes. */
@@ -234,7 +234,7 @@ public final class Prober {
             round.setPace(pace);
             // Every third retry checks whether the speaker replies at all.
             boolean withLivenessProbe = first
-                    && pace == Pace.PATIENT
+                    && pace == Pace.SLOW
                     && round.probesSent() % 3 == 1
                     && !entry.getKey().equals(LivenessProbe.TARGET)
                     && isConclusiveForNode(neighbor);

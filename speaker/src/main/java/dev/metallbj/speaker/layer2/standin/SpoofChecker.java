@@ -181,7 +181,7 @@ final class SpoofChecker {
     }
 
     /** Records that another speaker has received a check from the interface with this MAC address. */
-    void testified(MacAddress station) {
+    void spoofCheckAcknowledged(MacAddress station) {
         for (Segment segment : segments.values()) {
             if (segment.own.equals(station)) {
                 end(segment, Passage.OPEN);

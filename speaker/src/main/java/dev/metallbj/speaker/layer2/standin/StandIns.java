@@ -268,8 +268,8 @@ public final class StandIns {
     }
 
     /** Records that another speaker has received this interface's anti-spoofing check. */
-    public void testified(MacAddress station) {
-        passages.testified(station);
+    public void spoofCheckAcknowledged(MacAddress station) {
+        passages.spoofCheckAcknowledged(station);
     }
 
     /** Starts the current probes again, after this process was paused. */

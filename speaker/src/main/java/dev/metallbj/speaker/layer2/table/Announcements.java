@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 /** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
 public final class Announcements implements AnnouncedAddresses {
     // Returned instead of null for an IP that is not announced. Its counters are unregistered and never scraped.
-    private static final Announcement NOBODY = nobody();
+    private static final Announcement NOT_ANNOUNCED = notAnnounced();
 
     private static final Ipv6Map<Announcement> NO_IPV6 = new Ipv6Map<>(Map.of());
 
@@ -108,22 +108,22 @@ public final class Announcements implements AnnouncedAddresses {
 
     @Override
     public Presence presence(int ip, String interfaceName) {
-        return presence(byIp.getOrDefault(ip, NOBODY), interfaceName);
+        return presence(byIp.getOrDefault(ip, NOT_ANNOUNCED), interfaceName);
     }
 
     @Override
     public Presence presence(long high, long low, String interfaceName) {
-        return presence(byIpv6.getOrDefault(high, low, NOBODY), interfaceName);
+        return presence(byIpv6.getOrDefault(high, low, NOT_ANNOUNCED), interfaceName);
     }
 
     @Override
     public long mac(int ip, String interfaceName, long own) {
-        return byIp.getOrDefault(ip, NOBODY).mac(interfaceName, own);
+        return byIp.getOrDefault(ip, NOT_ANNOUNCED).mac(interfaceName, own);
     }
 
     @Override
     public long mac(long high, long low, String interfaceName, long own) {
-        return byIpv6.getOrDefault(high, low, NOBODY).mac(interfaceName, own);
+        return byIpv6.getOrDefault(high, low, NOT_ANNOUNCED).mac(interfaceName, own);
     }
 
     /** Returns the MAC address to reply with, for an IP of either family. */
@@ -136,9 +136,9 @@ public final class Announcements implements AnnouncedAddresses {
         return presence(find(ip), interfaceName);
     }
 
-    @SuppressWarnings("ReferenceEquality") // NOBODY is a unique sentinel, so identity comparison is correct.
+    @SuppressWarnings("ReferenceEquality") // NOT_ANNOUNCED is a unique sentinel, so identity comparison is correct.
     private Presence presence(Announcement found, String interfaceName) {
-        if (found == NOBODY) {
+        if (found == NOT_ANNOUNCED) {
             return Presence.NOWHERE;
         }
         boolean here = found.interfaces().contains(interfaceName) && !interfaceName.equals(validity.closedInterface);
@@ -162,12 +162,12 @@ public final class Announcements implements AnnouncedAddresses {
 
     /** Returns the counters of an IPv4 address. They are unregistered if it is not announced. */
     public AddressCounters counters(int ip) {
-        return byIp.getOrDefault(ip, NOBODY).counters();
+        return byIp.getOrDefault(ip, NOT_ANNOUNCED).counters();
     }
 
     /** Returns the counters of an IPv6 address. They are unregistered if it is not announced. */
     public AddressCounters counters(long high, long low) {
-        return byIpv6.getOrDefault(high, low, NOBODY).counters();
+        return byIpv6.getOrDefault(high, low, NOT_ANNOUNCED).counters();
     }
 
     /** Returns the counters of an IP of either family. They are unregistered if it is not announced. */
@@ -183,7 +183,7 @@ public final class Announcements implements AnnouncedAddresses {
      */
     public void claimed(IpAddress ip, long now) {
         Announcement found = find(ip);
-        if (!found.equals(NOBODY) && found.mayBeClaimed()) {
+        if (!found.equals(NOT_ANNOUNCED) && found.mayBeClaimed()) {
             found.ownerChange().claimed(now);
         }
     }
@@ -196,12 +196,12 @@ public final class Announcements implements AnnouncedAddresses {
      * @param capturedMillis when the frame was captured, in epoch milliseconds
      */
     public boolean isOfAnother(int ip, long now, LongSupplier capturedMillis) {
-        return isOfAnother(byIp.getOrDefault(ip, NOBODY), now, capturedMillis);
+        return isOfAnother(byIp.getOrDefault(ip, NOT_ANNOUNCED), now, capturedMillis);
     }
 
     /** Returns whether another live node replies to a solicitation for the IPv6 address. */
     public boolean isOfAnother(long high, long low, long now, LongSupplier capturedMillis) {
-        return isOfAnother(byIpv6.getOrDefault(high, low, NOBODY), now, capturedMillis);
+        return isOfAnother(byIpv6.getOrDefault(high, low, NOT_ANNOUNCED), now, capturedMillis);
     }
 
     private boolean isOfAnother(Announcement found, long now, LongSupplier capturedMillis) {
@@ -211,10 +211,12 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     private Announcement find(IpAddress ip) {
-        return ip.isV4() ? byIp.getOrDefault(ip.v4Bits(), NOBODY) : byIpv6.getOrDefault(ip.high(), ip.low(), NOBODY);
+        return ip.isV4()
+                ? byIp.getOrDefault(ip.v4Bits(), NOT_ANNOUNCED)
+                : byIpv6.getOrDefault(ip.high(), ip.low(), NOT_ANNOUNCED);
     }
 
-    private static Announcement nobody() {
+    private static Announcement notAnnounced() {
         Metrics unseen = new Metrics();
         Counter counter = unseen.counter("unseen", "").series();
         return new Announcement(
