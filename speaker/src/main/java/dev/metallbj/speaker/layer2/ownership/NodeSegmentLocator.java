@@ -1,6 +1,5 @@
 package dev.metallbj.speaker.layer2.ownership;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
@@ -105,9 +104,7 @@ final class NodeSegmentLocator implements SegmentLocator {
     }
 
     private static boolean isInSubnet(IpAddress ip, Link link) {
-        return link.networks().stream()
-                .anyMatch(network -> ip.family() == network.base().family()
-                        && Cidr.containing(ip, network.prefixLength()).equals(network));
+        return link.networks().stream().anyMatch(network -> network.range().contains(ip));
     }
 
     @Override
