@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -172,13 +174,20 @@ class StatusWriteQueueTest {
     @Test
     void whoDoesNotLeadAnyMoreSendsNothingAndTriesNothingAgain() throws Exception {
         submit("refused");
-        next().answer().add(new Outcome.Refused("403 not allowed by the test"));
+        Request refused = next();
         submit("web");
         Request web = next();
         submit("late");
         Request late = next();
 
+        // Both outcomes are queued before either is processed, so the retry cannot become due between them.
+        CompletableFuture<Void> queued = new CompletableFuture<>();
+        thread.execute(queued::join);
+        refused.answer().add(new Outcome.Refused("403 not allowed by the test"));
+        awaitCompletedRequests(1);
         late.answer().add(new Outcome.NotLeading());
+        awaitCompletedRequests(2);
+        queued.complete(null);
         while (!on(writes::isClosed)) {
             Thread.sleep(1);
         }
@@ -188,6 +197,12 @@ class StatusWriteQueueTest {
 
         assertEquals("written shop/web", tell(), "what was under way is told of");
         assertNull(told.poll());
+    }
+
+    private void awaitCompletedRequests(int count) throws InterruptedException {
+        while (((ThreadPoolExecutor) pool).getCompletedTaskCount() < count) {
+            Thread.sleep(1);
+        }
     }
 
     @Test
