@@ -3,7 +3,6 @@ package dev.metallbj.controller.home;
 import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.controller.home.choice.NodeFacts;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.Change;

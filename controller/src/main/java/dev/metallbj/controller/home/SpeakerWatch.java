@@ -2,7 +2,6 @@ package dev.metallbj.controller.home;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.ObjectCache;

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.status.check;
 
 import dev.metallbj.controller.home.ImageProcessors;
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.status.model.NodeHealth.State;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
@@ -9,7 +10,6 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.status.model.NodeHealth;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Check;
@@ -8,7 +9,6 @@ import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import java.time.Duration;

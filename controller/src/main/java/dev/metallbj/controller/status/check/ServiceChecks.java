@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.status.check.ServiceStatus.State;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
@@ -10,7 +11,6 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.DataGap.Topic;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.metallbj.controller.status.model;
 
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import java.time.Duration;
 import java.time.Instant;

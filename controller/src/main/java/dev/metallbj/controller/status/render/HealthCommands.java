@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.render;
 
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Level;
@@ -14,7 +15,6 @@ import dev.metallbj.controller.status.row.Summary.CheckRow;
 import dev.metallbj.controller.status.row.Summary.InstallationRow;
 import dev.metallbj.controller.status.snapshot.BgpState.Session;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
-import dev.metallbj.controller.status.snapshot.SpeakerInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

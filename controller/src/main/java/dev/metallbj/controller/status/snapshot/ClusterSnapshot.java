@@ -6,6 +6,7 @@ import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.ImageProcessors;
+import dev.metallbj.controller.home.SpeakerInfo;
 import dev.metallbj.controller.home.choice.Announcers;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;

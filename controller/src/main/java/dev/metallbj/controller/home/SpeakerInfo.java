@@ -1,4 +1,4 @@
-package dev.metallbj.controller.status.snapshot;
+package dev.metallbj.controller.home;
 
 import java.time.Instant;
 
