@@ -144,7 +144,7 @@ final class Texts {
             }
             text.append(i == 0 ? ": " : "; ").append(reason);
         }
-        return text.append(". ").append(help(pools)).toString();
+        return help(pools).appendTo(text.toString());
     }
 
     private static String reason(ServiceKey service, PoolReason reason) {
@@ -179,19 +179,17 @@ final class Texts {
                 : conflict.message();
     }
 
-    private static String help(List<PoolReason> pools) {
+    private static SuggestedFix help(List<PoolReason> pools) {
         if (any(pools, Why.FULL)) {
-            return "Add addresses to a pool, or release an assigned IP.";
+            return SuggestedFix.ADD_ADDRESSES;
         }
         if (any(pools, Why.NO_SUCH_FAMILY)) {
-            return "Add addresses of that family to a pool.";
+            return SuggestedFix.ADD_FAMILY;
         }
         if (any(pools, Why.ONLY_ON_REQUEST)) {
-            return "To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool.";
+            return SuggestedFix.REQUEST_POOL;
         }
-        return any(pools, Why.CONTRADICTION)
-                ? "Set ipFamilyPolicy to PreferDualStack or RequireDualStack."
-                : "Add a pool that this service may use.";
+        return any(pools, Why.CONTRADICTION) ? SuggestedFix.SET_FAMILY_POLICY : SuggestedFix.ADD_POOL;
     }
 
     private static boolean any(List<PoolReason> pools, Why why) {

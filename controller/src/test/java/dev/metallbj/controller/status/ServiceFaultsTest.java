@@ -3,6 +3,9 @@ package dev.metallbj.controller.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.status.TestCluster.TestService;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Phrases;
@@ -14,6 +17,7 @@ import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.NodeView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -173,10 +177,31 @@ class ServiceFaultsTest {
         assertEquals(List.of(), cluster.problems(), "a full pool is often intended");
         IntStream.range(0, count)
                 .forEach(i -> cluster.pending(
-                        "s" + i, "Exhausted", "no available IPs: no IP left in the pool \"home\". Add addresses."));
+                        "s" + i,
+                        "Exhausted",
+                        SuggestedFix.ADD_ADDRESSES.appendTo("no available IPs: no IP left in the pool \"home\"")));
         assertEveryView("error pool-exhausted/home", 1, "pending: no available IPs: no IP left in the pool \"home\".");
         cluster.run("/pools")
                 .has(0, "Pool exhausted; " + Phrases.count(count, "Service is", "Services are") + " pending");
+    }
+
+    @Test
+    void aFullPoolThatTheServiceMayNotUseIsNotBlamed() {
+        cluster.usage = new ClusterSnapshot.PoolUsage(256, 0, 0, 0);
+        Pool home = cluster.pools.getFirst();
+        var reserved = new ServiceAllocation(0, Set.of("office"), List.of(), List.of());
+        cluster.pools = List.of(new Pool("home", Map.of(), home.ranges(), true, false, Optional.of(reserved)));
+        cluster.pending("s0", "Exhausted", "no available IPs: the pool \"home\" does not allow the namespace");
+        assertEquals(List.of("error pool-exhausted"), cluster.problems());
+    }
+
+    @Test
+    void causesWithTheSameCodeAndDifferentFixesAreSeparateProblems() {
+        cluster.pending("s0", "NotAllowed", "192.0.2.100 is in no pool. It previously had 192.0.2.1");
+        cluster.pending("s1", "NotAllowed", SuggestedFix.REQUEST_POOL.appendTo("no available IPs") + " And more");
+        assertEquals(
+                List.of("error request-not-allowed", "error request-not-allowed/request_pool"), cluster.problems());
+        cluster.run("/doctor").has(1, "had 192.0.2.1.\n Fix: request an IP", "IPs. And more.\n Fix: To use a pool");
     }
 
     @Test

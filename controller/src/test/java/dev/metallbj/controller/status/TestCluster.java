@@ -210,7 +210,7 @@ final class TestCluster implements StatusSource {
     void pending(String name, String reason, String message) {
         TestService service = service(name);
         service.addresses = List.of();
-        service.shortfall = Optional.of(new ServiceInfo.Shortfall(reason, message, ""));
+        service.shortfall = Optional.of(new ServiceInfo.Shortfall(reason, message, "", Map.of()));
     }
 
     void moved(String name, String from, String to, String cause, long silentMillis) {

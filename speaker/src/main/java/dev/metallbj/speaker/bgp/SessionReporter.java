@@ -12,6 +12,7 @@ import dev.metallbj.speaker.bgp.state.SessionWarning;
 import dev.metallbj.speaker.report.BgpStatuses;
 import dev.metallbj.speaker.report.Source;
 import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.text.ProblemFormats;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -192,7 +193,7 @@ final class SessionReporter implements PeerListener {
                 .forEach((reason, warnings) -> problems.add(new Problem(
                         Severity.WARNING,
                         reason,
-                        "BGPPeer " + peer,
+                        ProblemFormats.formatPeer(peer),
                         warnings.stream().map(SessionWarning::text).collect(Collectors.joining("; ")),
                         capitalize(warnings.stream().map(SessionWarning::remedy).collect(Collectors.joining("; ")))))));
         reports.problems(Source.BGP_SESSIONS, problems);

@@ -7,6 +7,7 @@ import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.report.Source;
 import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.text.ProblemFormats;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -29,7 +30,7 @@ final class UncarriedFamilyReporter {
             return new Problem(
                     Severity.WARNING,
                     REASON,
-                    family + " addresses of pool " + pool,
+                    ProblemFormats.formatPoolFamily(pool, family == IpFamily.IPV6),
                     "Services have such addresses, but no BGP session of this node carries " + family
                             + " routes for them",
                     remedy());

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
+import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class PlanMessages {
                                 + " not supported: create an IPAddressPool for each of its"
                                 + " address-pools, and an L2Advertisement or BGPAdvertisement to"
                                 + " announce them, in the same namespace.")
-                        .orElse("Create one in the controller's namespace.");
+                        .orElse(SuggestedFix.CREATE_POOL.sentence());
     }
 
     static String assigned(Assignment assignment) {

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.status.check;
 
 import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
@@ -8,6 +9,7 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Explains why a Service lacks an IP. */
@@ -37,20 +39,34 @@ final class AllocationCauses {
             case "NoPools" -> ProblemCode.NO_POOLS;
             default -> ProblemCode.INVALID_REQUEST;
         };
-        // If the condition's message has several sentences, the last one is the fix.
-        String message = shortfall.message();
-        int end = code == ProblemCode.WRITE_REJECTED ? -1 : message.lastIndexOf(". ");
         Optional<String> fullPool = snapshot.config().pools().stream()
                 .filter(pool -> code == ProblemCode.POOL_EXHAUSTED && snapshot.isExhausted(pool))
+                .filter(pool -> mayUse(service, shortfall, pool))
                 .map(Pool::name)
-                .filter(name -> message.contains('"' + name + '"'))
                 .findFirst();
         String pool = fullPool.orElse(shortfall.requestedPool());
         ObjectName about = fullPool.isPresent() ? ObjectName.pool(pool) : ObjectName.service(service.key());
-        return Cause.error(code, about, end < 0 ? message : message.substring(0, end))
-                .fix(end < 0 ? remedy(code) : message.substring(end + 2))
+        String message = shortfall.message();
+        Optional<SuggestedFix> fix = SuggestedFix.in(message);
+        // Several causes share this code, such as autoAssign and serviceAllocation. Their fixes tell them apart.
+        String variant = code == ProblemCode.REQUEST_NOT_ALLOWED && fix.isPresent()
+                ? fix.get().name()
+                : "";
+        return Cause.error(
+                        code, about, fix.map(known -> known.removeFrom(message)).orElse(message))
+                .fix(fix.map(SuggestedFix::sentence).orElse(remedy(code)))
                 .withValue(pool)
-                .groupedBy(pool);
+                .groupedBy(pool.isEmpty() ? variant.toLowerCase(Locale.ROOT) : pool);
+    }
+
+    private static boolean mayUse(ServiceInfo service, Shortfall shortfall, Pool pool) {
+        if (!shortfall.requestedPool().isEmpty()) {
+            return pool.name().equals(shortfall.requestedPool());
+        }
+        String namespace = service.key().namespace();
+        return pool.autoAssign()
+                && pool.serviceAllocation().stream()
+                        .allMatch(rule -> rule.matches(namespace, shortfall.namespaceLabels(), service.labels()));
     }
 
     private static String remedy(ProblemCode code) {

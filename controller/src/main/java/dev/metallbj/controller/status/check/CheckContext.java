@@ -11,6 +11,7 @@ import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import dev.metallbj.text.ProblemFormats;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,8 +68,7 @@ final class CheckContext {
             return List.of();
         }
         Stream<String> ofAddresses = service.addresses().stream()
-                .flatMap(ip ->
-                        Stream.of(ip, (ip.contains(":") ? "IPv6" : "IPv4") + " addresses of pool " + service.pool()));
+                .flatMap(ip -> Stream.of(ip, ProblemFormats.formatPoolFamily(service.pool(), ip.contains(":"))));
         return Stream.concat(Stream.of(service.key().toString()), ofAddresses)
                 .flatMap(subject -> bySubject.getOrDefault(subject, List.of()).stream())
                 .toList();
@@ -108,7 +108,7 @@ final class CheckContext {
 
     private static final class ProblemBuilder {
         private final List<String> services = new ArrayList<>();
-        private Cause example;
+        private final Cause example;
         private Level level = Level.OK;
         private @Nullable ServiceKey last;
         private int affected;
@@ -125,9 +125,7 @@ final class CheckContext {
                 return; // both IPs of a dual-stack Service have the same problem
             }
             last = status.service().key();
-            if (affected++ == 0 && isReason) {
-                example = cause;
-            }
+            affected++;
             textsDiffer |= !cause.text().equals(example.text());
             blocked += isReason ? 1 : 0;
             isPending |= isReason && status.state() == ServiceStatus.State.WAITING;

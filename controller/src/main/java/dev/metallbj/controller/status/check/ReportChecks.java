@@ -11,6 +11,7 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
+import dev.metallbj.text.ProblemFormats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Turns the problems that speakers report into causes. Reports of the same kind and subject are merged. */
@@ -36,8 +35,6 @@ final class ReportChecks {
 
     /** By then, a speaker that does not become ready has reported why. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(45);
-
-    private static final Pattern CLAIM = Pattern.compile("MAC (\\S+) on interface ([^)]+)\\)");
 
     private final CheckContext context;
     private final Map<String, List<String>> servicesByIp = new HashMap<>();
@@ -67,7 +64,9 @@ final class ReportChecks {
                 String id =
                         isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
                 Level level = first.isError() ? Level.ERROR : Level.WARNING;
-                ObjectName about = about(code, subject, byNode.keySet());
+                ObjectName about = ProblemFormats.parsePeer(subject)
+                        .map(ObjectName::peer)
+                        .orElseGet(() -> about(code, subject, byNode.keySet()));
                 String text = text(code, first, byNode.keySet());
                 context.addFor(subject, new Cause(id, code, level, about, subject, text, first.remedy()));
             });
@@ -101,9 +100,6 @@ final class ReportChecks {
     }
 
     private ObjectName about(ProblemCode code, String subject, Set<String> nodes) {
-        if (subject.matches("BGPPeer \\S+")) {
-            return ObjectName.peer(subject.substring("BGPPeer ".length()));
-        }
         if (code.check() == Check.GOSSIP
                 && (nodes.size() > 1 || code == ProblemCode.GOSSIP_BLOCKED)
                 && context.snapshot.nodes().containsKey(subject)) {
@@ -115,13 +111,12 @@ final class ReportChecks {
     private String text(ProblemCode code, NodeProblem problem, Set<String> nodes) {
         String subject = problem.subject();
         String where = Phrases.and(nodes);
-        Matcher claim = CLAIM.matcher(problem.text());
         return switch (code) {
             case ADDRESS_CONFLICT ->
                 "IP conflict: " + withServices(subject) + " is also used by "
-                        + (claim.find()
-                                ? "MAC " + claim.group(1) + ", seen on " + where + "/" + claim.group(2)
-                                : "another host, seen on " + where);
+                        + ProblemFormats.parseConflict(problem.text())
+                                .map(host -> "MAC " + host.mac() + ", seen on " + where + "/" + host.interfaceName())
+                                .orElse("another host, seen on " + where);
             case GOSSIP_BLOCKED -> {
                 Set<String> reporters = new TreeSet<>(nodes);
                 reporters.addAll(context.nodes.reportedDeadBy(subject));

@@ -207,7 +207,7 @@ public final class SnapshotCollector {
         return ports.stream().map(port -> port.port() + "/" + port.protocol()).toList();
     }
 
-    private static ServiceInfo service(
+    private ServiceInfo service(
             Service service,
             Config config,
             Map<List<ServicePort>, List<String>> ports,
@@ -224,9 +224,14 @@ public final class SnapshotCollector {
         Optional<Shortfall> condition = service.getStatus()
                 .assigned()
                 .filter(one -> !one.reason().equals("Assigned"))
-                .map(one -> new Shortfall(one.reason(), one.message(), annotations.addressPool()));
+                .map(one -> new Shortfall(
+                        one.reason(),
+                        one.message(),
+                        annotations.addressPool(),
+                        caches.pools().labelsOf(key.namespace())));
         Optional<Shortfall> rejection = Optional.ofNullable(rejections.get(key))
-                .map(error -> new Shortfall(Shortfall.WRITE_REJECTED, "the status update was rejected: " + error, ""));
+                .map(error -> new Shortfall(
+                        Shortfall.WRITE_REJECTED, "the status update was rejected: " + error, "", Map.of()));
         return new ServiceInfo(
                 key,
                 service.created(),

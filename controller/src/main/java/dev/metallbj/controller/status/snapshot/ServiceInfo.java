@@ -37,7 +37,7 @@ public record ServiceInfo(
      *
      * @param requestedPool the value of {@code metallb.io/address-pool}; empty if it is not set
      */
-    public record Shortfall(String reason, String message, String requestedPool) {
+    public record Shortfall(String reason, String message, String requestedPool, Map<String, String> namespaceLabels) {
         public static final String WRITE_REJECTED = "WriteRejected";
     }
 

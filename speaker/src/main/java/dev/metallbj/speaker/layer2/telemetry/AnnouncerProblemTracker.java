@@ -5,6 +5,7 @@ import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.ownership.Notice;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.text.ProblemFormats;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +32,12 @@ final class AnnouncerProblemTracker {
         switch (notice) {
             case Notice.AddressConflict conflict -> {
                 Claim claim = conflict.claim();
+                var host = new ProblemFormats.ConflictingHost(claim.mac().toString(), claim.interfaceName());
                 begin(
                         Severity.ERROR,
                         CONFLICT,
                         claim.ip().toString(),
-                        "another host (MAC "
-                                + claim.mac()
-                                + " on interface "
-                                + claim.interfaceName()
-                                + ") uses this IP"
-                                + (conflict.refused() ? ", so it is not announced" : ""),
+                        ProblemFormats.formatConflict(host) + (conflict.refused() ? ", so it is not announced" : ""),
                         "Give that host a different address, or remove this IP from the pool");
             }
             case Notice.ConflictOver over -> end(CONFLICT, over.ip().toString());

@@ -1,0 +1,45 @@
+package dev.metallbj.controller.allocator;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A fix for a failed allocation. It is stored as a sentence in the message of the Service's condition, from which the
+ * diagnosis reads it back.
+ */
+public enum SuggestedFix {
+    ADD_ADDRESSES("Add addresses to a pool, or release an assigned IP."),
+    ADD_FAMILY("Add addresses of that family to a pool."),
+    REQUEST_POOL("To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool."),
+    SET_FAMILY_POLICY("Set ipFamilyPolicy to PreferDualStack or RequireDualStack."),
+    ADD_POOL("Add a pool that this service may use."),
+    CREATE_POOL("Create one in the controller's namespace.");
+
+    private final String sentence;
+
+    SuggestedFix(String sentence) {
+        this.sentence = sentence;
+    }
+
+    /** Returns the fix as a sentence. */
+    public String sentence() {
+        return sentence;
+    }
+
+    /** Returns the fix that a message contains. Other sentences may follow it. */
+    public static Optional<SuggestedFix> in(String message) {
+        return Stream.of(values())
+                .filter(fix -> message.contains(". " + fix.sentence))
+                .findFirst();
+    }
+
+    /** Returns the message without this fix. */
+    public String removeFrom(String message) {
+        return message.replace(". " + sentence, ".");
+    }
+
+    /** Appends this fix to a message that does not end with a period. */
+    public String appendTo(String message) {
+        return message + ". " + sentence;
+    }
+}
