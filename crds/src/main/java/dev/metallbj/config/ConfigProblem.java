@@ -1,5 +1,7 @@
 package dev.metallbj.config;
 
+import dev.metallbj.text.Truncation;
+
 /**
  * A validation error in the configuration.
  *
@@ -53,15 +55,7 @@ public record ConfigProblem(Rule rule, String object, String field, String value
     /** Returns one sentence with the object, field, value and suggested fix. Long values are truncated. */
     @Override
     public String toString() {
-        String shown = value.isEmpty() ? "" : " \"" + truncate(value, MAX_VALUE_LENGTH) + "\"";
-        return object + ": " + field + shown + " " + truncate(explanation, MAX_EXPLANATION_LENGTH);
-    }
-
-    private static String truncate(String text, int limit) {
-        if (text.length() <= limit) {
-            return text;
-        }
-        boolean splitsCharacter = Character.isHighSurrogate(text.charAt(limit - 1));
-        return text.substring(0, splitsCharacter ? limit - 1 : limit) + "...";
+        String shown = value.isEmpty() ? "" : " \"" + Truncation.truncate(value, MAX_VALUE_LENGTH) + "\"";
+        return object + ": " + field + shown + " " + Truncation.truncate(explanation, MAX_EXPLANATION_LENGTH);
     }
 }

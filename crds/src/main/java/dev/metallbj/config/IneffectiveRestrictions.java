@@ -1,5 +1,6 @@
 package dev.metallbj.config;
 
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -92,12 +93,7 @@ public record IneffectiveRestrictions(
     }
 
     private String formatPools() {
-        if (pools.size() == 1) {
-            return "pool " + pools.getFirst();
-        }
-        int rest = pools.size() - MAX_LISTED_POOLS;
-        String named = String.join(", ", pools.subList(0, Math.min(MAX_LISTED_POOLS, pools.size())));
-        return "pools " + named + (rest > 0 ? " and " + rest + " more" : "");
+        return (pools.size() == 1 ? "pool " : "pools ") + Truncation.list(pools, MAX_LISTED_POOLS);
     }
 
     private static List<String> listRestrictions(L2Advertisement advertisement) {

@@ -4,6 +4,7 @@ import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.election.Decision.Excluded;
 import dev.metallbj.election.Decision.Nobody;
+import dev.metallbj.text.Truncation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -134,9 +135,6 @@ public final class UnannouncedText {
     }
 
     private String join(List<String> values, String separator) {
-        int omitted = values.size() - items;
-        return omitted <= 0
-                ? String.join(separator, values)
-                : String.join(separator, values.subList(0, items)) + " and " + omitted + " more";
+        return Truncation.list(values.subList(0, Math.min(items, values.size())), values.size(), separator);
     }
 }

@@ -29,6 +29,7 @@ class ArchitectureTest {
     private static final String[] PURE = {
         "dev.metallbj.config..",
         "dev.metallbj.election..",
+        "dev.metallbj.ratelimit..",
         "dev.metallbj.text..",
         "dev.metallbj.memberlist.wire..",
         "dev.metallbj.memberlist.state..",

@@ -2,6 +2,7 @@ package dev.metallbj.controller.allocator;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.text.Truncation;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,7 +100,7 @@ public sealed interface Refusal extends Allocation {
     record UnknownPool(String pool, List<String> known) implements Refusal {
         @Override
         public String message() {
-            return "unknown pool " + CutText.quoted(pool) + Texts.foreign(pool) + ": " + Texts.known(known);
+            return "unknown pool " + Truncation.quote(pool) + Texts.foreign(pool) + ": " + Texts.known(known);
         }
     }
 

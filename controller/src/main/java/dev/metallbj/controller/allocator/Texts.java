@@ -6,6 +6,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.Refusal.Place;
 import dev.metallbj.controller.allocator.Refusal.PoolReason;
 import dev.metallbj.controller.allocator.Refusal.Why;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,15 +32,17 @@ final class Texts {
     }
 
     static String commas(List<ServiceKey> services) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < services.size(); i++) {
-            String service = services.get(i).toString();
-            if (text.length() + service.length() > ROOM / 2) {
-                return text + " and " + (services.size() - i) + " more";
+        List<String> first = new ArrayList<>();
+        int length = -1;
+        for (ServiceKey service : services) {
+            String name = service.toString();
+            if (length + name.length() > ROOM / 2) {
+                break;
             }
-            text.append(i == 0 ? "" : ",").append(service);
+            first.add(name);
+            length += name.length() + 1;
         }
-        return text.toString();
+        return Truncation.list(first, services.size(), ",");
     }
 
     static String family(Families families) {
@@ -84,14 +87,14 @@ final class Texts {
                     + " is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation"
                     + (own.key().isEmpty() ? ", and neither does this service" : "");
         }
-        String shared = address + " is shared with the sharing key " + CutText.quoted(theirs.key());
+        String shared = address + " is shared with the sharing key " + Truncation.quote(theirs.key());
         if (own.key().isEmpty()) {
             return shared + ", but this service has no metallb.io/allow-shared-ip annotation";
         }
         if (!own.key().equals(theirs.key())) {
             return shared
                     + ", but this service has the key "
-                    + CutText.quoted(own.key())
+                    + Truncation.quote(own.key())
                     + (plain(own.key()).equals(plain(theirs.key()))
                             ? ", which looks the same but contains different characters"
                             : "");
@@ -106,7 +109,7 @@ final class Texts {
     private static String policy(SharingKey key) {
         return key.backend().isEmpty()
                 ? "externalTrafficPolicy Cluster"
-                : "externalTrafficPolicy Local and the selector " + CutText.quoted(key.backend());
+                : "externalTrafficPolicy Local and the selector " + Truncation.quote(key.backend());
     }
 
     static String alsoTaken(int more) {
@@ -123,12 +126,10 @@ final class Texts {
     }
 
     static String known(List<String> pools) {
-        StringBuilder text = new StringBuilder(pools.size() == 1 ? "the only pool is " : "the pools are ");
-        int named = Math.min(NAMED_POOLS, pools.size());
-        for (int i = 0; i < named; i++) {
-            text.append(i == 0 ? "" : ", ").append(CutText.quoted(pools.get(i)));
-        }
-        return pools.size() > named ? text + " and " + (pools.size() - named) + " more" : text.toString();
+        List<String> first =
+                pools.stream().limit(NAMED_POOLS).map(Truncation::quote).toList();
+        return (pools.size() == 1 ? "the only pool is " : "the pools are ")
+                + Truncation.list(first, pools.size(), ", ");
     }
 
     static String exhausted(ServiceKey service, List<PoolReason> pools) {

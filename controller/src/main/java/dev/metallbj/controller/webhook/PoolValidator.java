@@ -13,6 +13,7 @@ import dev.metallbj.crd.ConfigWarnings;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -106,14 +107,12 @@ record PoolValidator(
         if (inside.isEmpty()) {
             return Optional.empty();
         }
-        String named = inside.stream()
+        List<String> first = inside.stream()
                 .limit(MAX_LISTED)
                 .map(address -> address + " of " + all.get(address))
-                .collect(Collectors.joining(", "));
-        String more = inside.size() > MAX_LISTED ? " and " + (inside.size() - MAX_LISTED) + " more" : "";
+                .toList();
         return Optional.of(" contains node addresses: "
-                + named
-                + more
+                + Truncation.list(first, inside.size(), ", ")
                 + ". They are assigned only on request or when no other IP is free; remove them from"
                 + " spec.addresses");
     }

@@ -13,6 +13,7 @@ import dev.metallbj.controller.webhook.AdmissionReview.ReviewedObject;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;
+import dev.metallbj.text.Truncation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -154,6 +155,6 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
 
     /** Truncates a client's value for use in a message. */
     static String shortened(String value) {
-        return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
+        return Truncation.truncate(value, MAX_VALUE_LENGTH);
     }
 }

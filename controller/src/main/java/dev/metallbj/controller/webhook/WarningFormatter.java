@@ -1,5 +1,6 @@
 package dev.metallbj.controller.webhook;
 
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,9 +57,7 @@ final class WarningFormatter {
         if (space > MAX_WARNING_LENGTH / 2) {
             return space;
         }
-        return Character.isHighSurrogate(text.charAt(MAX_WARNING_LENGTH - 1))
-                ? MAX_WARNING_LENGTH - 1
-                : MAX_WARNING_LENGTH;
+        return Truncation.prefix(text, MAX_WARNING_LENGTH).length();
     }
 
     // Warnings travel in an HTTP header, so one with a line break would be dropped.

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.text.Truncation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -123,8 +124,7 @@ final class LenientRecordReader {
     }
 
     private void addViolation(String field, String value, String explanation) {
-        violations.add(new SchemaViolation(
-                field.substring(0, Math.min(field.length(), MAX_FIELD_LENGTH)), value, explanation));
+        violations.add(new SchemaViolation(Truncation.prefix(field, MAX_FIELD_LENGTH), value, explanation));
     }
 
     private static boolean isAbsent(JsonNode json) {

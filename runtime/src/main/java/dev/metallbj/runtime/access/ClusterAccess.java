@@ -1,10 +1,10 @@
 package dev.metallbj.runtime.access;
 
+import dev.metallbj.ratelimit.TokenBucket;
 import dev.metallbj.runtime.access.Reviewer.Review;
 import dev.metallbj.runtime.http.Access;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Failure;
-import dev.metallbj.runtime.ratelimit.TokenBucket;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.kubernetes;
 
+import dev.metallbj.text.Truncation;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -77,7 +78,7 @@ final class EventLog {
      */
     String newName(PendingEvent event) {
         String about = event.about().name();
-        String start = about.length() <= MAX_NAME_START ? about : about.substring(0, MAX_NAME_START);
+        String start = Truncation.prefix(about, MAX_NAME_START);
         while (start.endsWith(".") || start.endsWith("-")) {
             start = start.substring(0, start.length() - 1); // a part of a name may not end so
         }
@@ -188,7 +189,7 @@ final class EventLog {
     }
 
     private static String bounded(String message) {
-        return message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE - 3) + "...";
+        return Truncation.fit(message, MAX_MESSAGE);
     }
 
     private static String namespace(PendingEvent event) {

@@ -1,6 +1,6 @@
 package dev.metallbj.runtime.kubernetes;
 
-import dev.metallbj.runtime.ratelimit.TokenBucket;
+import dev.metallbj.ratelimit.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.report;
 
+import dev.metallbj.text.Truncation;
 import dev.metallbj.text.Unseen;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -20,11 +21,8 @@ public final class BoundedText {
         if (text.length() <= LIMIT) {
             return text;
         }
-        int end = LIMIT - 40; // Room for what is added.
-        if (Character.isHighSurrogate(text.charAt(end - 1))) {
-            end--; // Half a character cannot be sent.
-        }
-        return text.substring(0, end) + "... and " + (text.length() - end) + " more characters";
+        String start = Truncation.prefix(text, LIMIT - 40); // Leaves room for the suffix.
+        return start + "... and " + (text.length() - start.length()) + " more characters";
     }
 
     /** Characters of the value of a label. */

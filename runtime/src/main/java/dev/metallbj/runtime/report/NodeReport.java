@@ -3,7 +3,7 @@ package dev.metallbj.runtime.report;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.ConfigurationState.Condition;
 import dev.metallbj.crd.ConfigurationState.ConditionStatus;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -224,11 +224,6 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
 
     /** One line that fits: a condition's message holds {@value #MOST_SUBJECTS} problems of this length. */
     private static String bounded(String text) {
-        String shown = Unseen.escaped(text);
-        if (shown.length() <= MOST_CHARACTERS) {
-            return shown;
-        }
-        int end = MOST_CHARACTERS - 3;
-        return shown.substring(0, Character.isHighSurrogate(shown.charAt(end - 1)) ? end - 1 : end) + "...";
+        return Truncation.escapeAndTruncate(text, MOST_CHARACTERS);
     }
 }

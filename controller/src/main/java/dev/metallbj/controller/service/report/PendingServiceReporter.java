@@ -1,10 +1,10 @@
 package dev.metallbj.controller.service.report;
 
-import dev.metallbj.controller.allocator.CutText;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.WaitingServices;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -73,6 +73,6 @@ public final class PendingServiceReporter {
     }
 
     private static String line(ServiceKey service, String reason, String words) {
-        return service + ": " + reason + (words.isEmpty() ? "" : ": " + CutText.bounded(words, WORDS));
+        return service + ": " + reason + (words.isEmpty() ? "" : ": " + Truncation.escapeAndTruncate(words, WORDS));
     }
 }

@@ -1,6 +1,6 @@
 package dev.metallbj.controller.service.request;
 
-import dev.metallbj.controller.allocator.CutText;
+import dev.metallbj.text.Truncation;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     private static final int MAX_MESSAGE = 1000;
 
     public AssignedCondition {
-        message = CutText.bounded(message, MAX_MESSAGE);
+        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE);
     }
 
     /** Returns the condition of a Service that has everything that it requests. */

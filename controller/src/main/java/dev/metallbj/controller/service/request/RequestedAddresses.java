@@ -3,7 +3,7 @@ package dev.metallbj.controller.service.request;
 import dev.metallbj.config.Blanks;
 import dev.metallbj.config.ForeignCharacter;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.allocator.CutText;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public sealed interface RequestedAddresses {
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             return address.isPresent()
                     ? new These(List.of(address.get()))
-                    : new Invalid("invalid spec.loadBalancerIP " + CutText.quoted(single) + ": " + problem(entry));
+                    : new Invalid("invalid spec.loadBalancerIP " + Truncation.quote(single) + ": " + problem(entry));
         }
         return list.isEmpty() ? new None() : parse(list);
     }
@@ -46,7 +46,7 @@ public sealed interface RequestedAddresses {
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             if (address.isEmpty()) {
                 return new Invalid(
-                        "invalid metallb.io/loadBalancerIPs: " + CutText.quoted(list) + ": " + problem(entry));
+                        "invalid metallb.io/loadBalancerIPs: " + Truncation.quote(list) + ": " + problem(entry));
             }
             texts.add(address.get().toString());
             start = end + 1;
@@ -62,7 +62,7 @@ public sealed interface RequestedAddresses {
         if (text.isEmpty()) {
             return "an address is missing; specify one address, or two separated by a comma";
         }
-        String quoted = CutText.quoted(text);
+        String quoted = Truncation.quote(text);
         Optional<IpAddress> meant = IpAddress.tryParse(ForeignCharacter.replaceAll(text));
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
         if (meant.isPresent() && foreign.isPresent()) {

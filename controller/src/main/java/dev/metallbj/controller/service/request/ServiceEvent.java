@@ -1,6 +1,6 @@
 package dev.metallbj.controller.service.request;
 
-import dev.metallbj.controller.allocator.CutText;
+import dev.metallbj.text.Truncation;
 
 /**
  * An Event to raise on the Service.
@@ -13,7 +13,7 @@ public record ServiceEvent(Type type, String reason, String message) {
     private static final int MAX_MESSAGE = 1024;
 
     public ServiceEvent {
-        message = CutText.bounded(message, MAX_MESSAGE);
+        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE);
     }
 
     /** The two types of Kubernetes events. */

@@ -6,6 +6,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.HomeRule.Request;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.text.Truncation;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -110,7 +111,7 @@ public record HomeInput(
     }
 
     private static ServiceEvent unknownHome(ServiceKey service, String value, boolean isValidName) {
-        String quoted = value.length() > MAX_QUOTED ? value.substring(0, MAX_QUOTED) + "..." : value;
+        String quoted = Truncation.truncate(value, MAX_QUOTED);
         return ServiceEvent.warning(
                 "UnknownHome",
                 "The annotation " + HomeNode.ANNOTATION + " of the Service " + service + " has no effect: \"" + quoted

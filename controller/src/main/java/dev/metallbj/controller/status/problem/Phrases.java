@@ -2,6 +2,7 @@ package dev.metallbj.controller.status.problem;
 
 import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.text.Truncation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -49,9 +50,7 @@ public final class Phrases {
 
     /** Lists the first names of a longer list, which has {@code total} entries. */
     public static String list(List<String> names, int total) {
-        return total <= MAX_NAMES + 1
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + number(total - MAX_NAMES) + " more";
+        return Truncation.list(total <= MAX_NAMES + 1 ? names : names.subList(0, MAX_NAMES), total, ", ");
     }
 
     /** Returns {@code Kind "a"} or {@code Kinds "a" and "b"}. */

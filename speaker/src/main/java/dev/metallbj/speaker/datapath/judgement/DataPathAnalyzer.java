@@ -8,6 +8,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.LocalAddress;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,8 +118,7 @@ public final class DataPathAnalyzer {
             Pool pool = poolOf(address.ip());
             texts.add(address.ip() + (pool == null ? "" : " of pool " + pool.name()));
         }
-        int more = addresses.size() - texts.size();
-        return String.join(", ", texts) + (more > 0 ? " and " + more + " more" : "");
+        return Truncation.list(texts, addresses.size(), ", ");
     }
 
     private @Nullable Pool poolOf(IpAddress ip) {

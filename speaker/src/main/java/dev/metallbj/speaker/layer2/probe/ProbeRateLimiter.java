@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.layer2.probe;
 
+import dev.metallbj.ratelimit.TokenBucket;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,7 +15,7 @@ public final class ProbeRateLimiter {
 
     static final int PER_SECOND = 150;
 
-    private static final long FRAME_NANOS = 1_000_000_000L / PER_SECOND;
+    private static final Duration REFILL_INTERVAL = Duration.ofSeconds(1).dividedBy(PER_SECOND);
 
     /** The purpose of a probe. A lower priority leaves more tokens in reserve. */
     public enum Purpose {
@@ -26,29 +28,14 @@ public final class ProbeRateLimiter {
         /** Checks whether another host uses an IP. */
         BACKGROUND(28);
 
-        private final int leaves;
+        private final int reserve;
 
-        Purpose(int leaves) {
-            this.leaves = leaves;
+        Purpose(int reserve) {
+            this.reserve = reserve;
         }
     }
 
-    private static final class Bucket {
-        long frames = BURST;
-        long filledAt;
-
-        Bucket(long now) {
-            filledAt = now;
-        }
-
-        void fill(long now) {
-            long more = (now - filledAt) / FRAME_NANOS;
-            filledAt += more * FRAME_NANOS;
-            frames = Math.min(BURST, frames + more);
-        }
-    }
-
-    private final Map<String, Bucket> buckets = new HashMap<>();
+    private final Map<String, TokenBucket> buckets = new HashMap<>();
 
     /**
      * Takes tokens for the frames, and returns whether enough were available.
@@ -56,12 +43,7 @@ public final class ProbeRateLimiter {
      * @param frames a request for more than {@link #BURST} always fails
      */
     public boolean take(String interfaceName, int frames, Purpose purpose, long now) {
-        Bucket bucket = buckets.computeIfAbsent(interfaceName, _ -> new Bucket(now));
-        bucket.fill(now);
-        if (bucket.frames < frames + Math.min(purpose.leaves, BURST - frames)) {
-            return false;
-        }
-        bucket.frames -= frames;
-        return true;
+        return buckets.computeIfAbsent(interfaceName, _ -> new TokenBucket(BURST, REFILL_INTERVAL, now))
+                .tryAcquire(frames, purpose.reserve, now);
     }
 }

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.memberlist.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.text.Truncation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -117,6 +118,6 @@ final class FieldReader {
     }
 
     private static String truncate(String text) {
-        return text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "...";
+        return Truncation.truncate(text, MAX_VALUE_LENGTH);
     }
 }

@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.ratelimit;
+package dev.metallbj.ratelimit;
 
 import java.time.Duration;
 
@@ -28,14 +28,24 @@ public final class TokenBucket {
         this.updatedAt = now;
     }
 
-    /** Takes one token if there is one. A clock that steps backwards neither adds nor removes tokens. */
+    /** Takes one token if there is one. */
     public boolean tryAcquire(long now) {
+        return tryAcquire(1, 0, now);
+    }
+
+    /**
+     * Takes all of the tokens or none. A clock that steps backwards neither adds nor removes tokens.
+     *
+     * @param reserve the number of tokens that must remain for more urgent callers; a full bucket ignores it
+     */
+    public boolean tryAcquire(int tokens, int reserve, long now) {
         availableNanos += Math.clamp(now - updatedAt, 0, capacityNanos - availableNanos);
         updatedAt = now;
-        if (availableNanos < tokenNanos) {
+        long cost = tokens * tokenNanos;
+        if (availableNanos < cost + Math.clamp(capacityNanos - cost, 0, reserve * tokenNanos)) {
             return false;
         }
-        availableNanos -= tokenNanos;
+        availableNanos -= cost;
         return true;
     }
 }

@@ -1,6 +1,8 @@
-package dev.metallbj.runtime.ratelimit;
+package dev.metallbj.ratelimit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,15 @@ class TokenBucketTest {
         drain(1000 * INTERVAL);
         assertEquals(0, drain(0));
         assertEquals(1, drain(INTERVAL));
+    }
+
+    @Test
+    void leavesTheReserveUnlessTheBucketIsFull() {
+        assertFalse(bucket.tryAcquire(BURST + 1, 0, START));
+        assertTrue(bucket.tryAcquire(BURST - 5, 10, START));
+        assertFalse(bucket.tryAcquire(2, 4, START));
+        assertTrue(bucket.tryAcquire(2, 3, START));
+        assertEquals(3, drain(0));
     }
 
     private int drain(long elapsed) {
