@@ -36,7 +36,7 @@ public record Cidr(IpAddress base, int prefixLength) {
     }
 
     /** Returns the highest address. For an IPv6 block it may be IPv4-mapped, which {@link #range()} rejects. */
-    IpAddress last() {
+    public IpAddress last() {
         return highest(base, bits(base) - prefixLength);
     }
 

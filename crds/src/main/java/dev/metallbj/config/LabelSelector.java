@@ -3,13 +3,13 @@ package dev.metallbj.config;
 import static dev.metallbj.config.ConfigProblem.Rule.BAD_SELECTOR;
 import static dev.metallbj.config.ConfigProblem.Rule.DUPLICATE_EXPRESSION;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A Kubernetes label selector. All requirements must be met, so a selector without any matches everything.
@@ -154,11 +154,7 @@ public record LabelSelector(List<Requirement> requirements) {
     /** Returns the selector in the syntax of {@code kubectl --selector}, or empty if it matches everything. */
     @Override
     public String toString() {
-        List<String> parts = new ArrayList<>();
-        for (Requirement requirement : requirements) {
-            parts.add(requirement.toString());
-        }
-        return String.join(",", parts);
+        return requirements.stream().map(Requirement::toString).collect(Collectors.joining(","));
     }
 
     /** Returns whether one of the selectors matches. An empty list imposes no restriction, so it matches too. */

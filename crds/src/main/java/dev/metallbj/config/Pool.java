@@ -55,7 +55,8 @@ public record Pool(
         return saturatingAdd(size(IpFamily.IPV4), size(IpFamily.IPV6));
     }
 
-    private static long saturatingAdd(long a, long b) {
+    /** Adds two address counts. The sum is capped at 2^63-1. */
+    public static long saturatingAdd(long a, long b) {
         return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }
 }

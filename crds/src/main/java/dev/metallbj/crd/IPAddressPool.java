@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.metallbj.config.Pool;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
@@ -18,7 +19,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The IPAddressPool custom resource (behaviour 1.1 and 4). {@link dev.metallbj.config.Pool} is its validated form. */
+/** The IPAddressPool custom resource (behaviour 1.1 and 4). {@link Pool} is its validated form. */
 @JsonClassDescription("Defines IP addresses for Services of type LoadBalancer, and which Services may use them.")
 @Group(MetallbResource.GROUP)
 @Version(MetallbResource.VERSION)
@@ -195,12 +196,8 @@ public final class IPAddressPool extends MetallbResource {
                     assignedIPv6,
                     availableIPv4,
                     availableIPv6,
-                    saturatingAdd(assignedIPv4, assignedIPv6),
-                    saturatingAdd(availableIPv4, availableIPv6));
-        }
-
-        private static long saturatingAdd(long a, long b) {
-            return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
+                    Pool.saturatingAdd(assignedIPv4, assignedIPv6),
+                    Pool.saturatingAdd(availableIPv4, availableIPv6));
         }
     }
 }

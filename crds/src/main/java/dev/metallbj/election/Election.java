@@ -72,6 +72,17 @@ public final class Election {
                 .orElse(Interfaces.NONE);
     }
 
+    /**
+     * Returns the candidates that share the highest score, in no particular order. Criteria that depend on a Service,
+     * its IPs or the hash are left out.
+     *
+     * @param advertisements those that apply to the Service
+     */
+    public static List<String> bestCandidates(List<L2Advertisement> advertisements, NodeSnapshot snapshot) {
+        Candidates candidates = snapshot.candidates(advertisements, List.of());
+        return candidates.leading(List.copyOf(candidates.names()));
+    }
+
     private Decision decide(NodeOrder order) {
         if (!service.endpoints().anyServing()) {
             return new Nobody(Reason.NO_ENDPOINTS, List.of());

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -42,6 +44,18 @@ public final class NodeOrder {
     private static NodeOrder of(IpAddress ip, Set<String> nodes) {
         List<String> ordered = hashed(ip, nodes);
         return new NodeOrder(ip, nodes, ordered.subList(0, Math.min(KEPT, ordered.size())));
+    }
+
+    /** Returns the first node in the order for the IP, without sorting the others. Empty if there are no nodes. */
+    public static Optional<String> lowestHash(IpAddress ip, List<String> nodes) {
+        if (nodes.size() < 2) {
+            return nodes.stream().findFirst();
+        }
+        NodeHash hash = new NodeHash(ip);
+        return nodes.stream()
+                .map(node -> Map.entry(hash.of(node), node))
+                .min(Map.Entry.comparingByKey(Arrays::compareUnsigned))
+                .map(Map.Entry::getValue);
     }
 
     /** Returns the names sorted for the IP, at the cost of one hash each. */

@@ -3,6 +3,7 @@ package dev.metallbj.election;
 import dev.metallbj.election.RuleNegotiation.Original;
 import dev.metallbj.election.RuleNegotiation.Ours;
 import dev.metallbj.election.RuleNegotiation.Peer;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,11 @@ final class RuleLevel {
 
     /** All later MetalLB versions. */
     static final int LATER = 0;
+
+    private static final List<RuleSet> OLDEST_FIRST = List.of(RuleSet.values());
+
+    /** The level of the last constant of {@link RuleSet}. */
+    static final int NEWEST = UP_TO_0_15 + OLDEST_FIRST.size() - 1;
 
     /** The level of a tag without a version (empty, {@code latest} or a commit): the newest known release. */
     static final int UNKNOWN = UP_TO_0_16_1;
@@ -66,15 +72,7 @@ final class RuleLevel {
     }
 
     static RuleSet rules(int level) {
-        return switch (level) {
-            case UP_TO_0_15 -> RuleSet.CLASSIC_0_15;
-            case UP_TO_0_16_1 -> RuleSet.CLASSIC_0_16;
-            case LATER -> RuleSet.CLASSIC;
-            case 1 -> RuleSet.SET_1;
-            case 2 -> RuleSet.SET_2;
-            case 3 -> RuleSet.SET_3;
-            default -> RuleSet.SET_4;
-        };
+        return OLDEST_FIRST.get(Math.min(level, NEWEST) - UP_TO_0_15);
     }
 
     /**

@@ -13,8 +13,8 @@ import java.util.Set;
  * <p>Not thread-safe. Times are passed in as monotonic nanoseconds, which may be negative.
  */
 public final class RuleNegotiation {
-    /** Number of the newest rule set: {@link RuleSet#SET_4}. */
-    public static final int NEWEST = 4;
+    /** The number of {@link RuleSet#newest}. */
+    public static final int NEWEST = RuleLevel.NEWEST;
 
     /** The value of {@link InForce#askAgain} when only a membership change can change the result. */
     public static final long NEVER = Long.MAX_VALUE;

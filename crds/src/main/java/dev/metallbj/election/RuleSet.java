@@ -22,8 +22,13 @@ public enum RuleSet {
 
     /** Rule set 3: an IP moves only when its node can no longer announce it. */
     SET_3,
-    /** Rule set 4, the newest: ownership is checked continuously on the network. */
+    /** Rule set 4: ownership is checked continuously on the network. */
     SET_4;
+
+    /** Returns the last constant, which a group uses if all its speakers have this version. */
+    public static RuleSet newest() {
+        return RuleLevel.rules(RuleLevel.NEWEST);
+    }
 
     /** Whether advertisements' {@code serviceSelectors} apply. */
     boolean serviceSelectors() {

@@ -1,6 +1,7 @@
 package dev.metallbj.text;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Shortens strings and lists for messages. An annotation can have 256 KiB, but an Event only about 1,000 characters.
@@ -41,6 +42,11 @@ public final class Truncation {
     public static String quote(String text) {
         String quoted = '"' + truncate(text, MAX_QUOTED_LENGTH) + '"';
         return text.length() <= MAX_QUOTED_LENGTH ? quoted : quoted + " (" + text.length() + " characters)";
+    }
+
+    /** Quotes short values as MetalLB does, for example {@code ["192.0.2.1" "2001:db8::1"]}. */
+    public static String quoteAll(List<?> values) {
+        return values.stream().map(value -> "\"" + value + '"').collect(Collectors.joining(" ", "[", "]"));
     }
 
     /** Returns {@code a, b and 3 more}, with at most {@code limit} items. */

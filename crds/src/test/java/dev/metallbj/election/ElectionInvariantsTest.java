@@ -33,14 +33,7 @@ import org.junit.jupiter.api.Test;
 /** What must hold of every election, over seeded random clusters. */
 final class ElectionInvariantsTest {
     private static final int CLUSTERS = 3000;
-    private static final List<RuleSet> RULES = List.of(
-            RuleSet.CLASSIC_0_15,
-            RuleSet.CLASSIC_0_16,
-            RuleSet.CLASSIC,
-            RuleSet.SET_1,
-            RuleSet.SET_2,
-            RuleSet.SET_3,
-            RuleSet.SET_4);
+    private static final List<RuleSet> RULES = List.of(RuleSet.values());
 
     /** All that one election is made of, so that a test may change one part. */
     private record Cluster(

@@ -25,6 +25,14 @@ import org.jspecify.annotations.Nullable;
  * release costs O(log n) in the IPs in use and the pool's entries, regardless of the pool's size.
  */
 public final class Allocator {
+    /**
+     * The effect of a pool change on the existing assignments.
+     *
+     * @param changed whether any pool differs; if not, no Service needs to be reconciled
+     * @param lost the assignments that ended because no single pool contains their IPs
+     */
+    public record PoolChange(boolean changed, List<Assignment> lost) {}
+
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
     private final Map<IpAddress, AddressUse> uses = new HashMap<>();
     private PoolTable pools = new PoolTable(List.of(), Map.of());
@@ -40,23 +48,21 @@ public final class Allocator {
     public PoolChange setPools(Collection<Pool> newPools, Map<String, Map<String, String>> namespaces) {
         PoolTable next = new PoolTable(newPools, namespaces);
         if (next.isLike(pools)) {
-            return new PoolChange(false, List.of(), List.of());
+            return new PoolChange(false, List.of());
         }
         List<Assignment> lost = new ArrayList<>();
-        List<Assignment> moved = new ArrayList<>();
         for (Assignment assignment : List.copyOf(assignments.values())) {
             AllocatorPool pool = next.poolOf(assignment.addresses());
             if (pool == null) {
                 release(assignment);
                 lost.add(assignment);
             } else if (!pool.name().equals(assignment.pool())) {
-                moved.add(rename(assignment, pool.name()));
+                rename(assignment, pool.name());
             }
         }
         moveTo(next);
         lost.sort(Comparator.comparing(Assignment::service));
-        moved.sort(Comparator.comparing(Assignment::service));
-        return new PoolChange(true, List.copyOf(lost), List.copyOf(moved));
+        return new PoolChange(true, List.copyOf(lost));
     }
 
     /**
@@ -199,7 +205,7 @@ public final class Allocator {
     /** Returns whether the Service can get an IP of this pool without requesting it. */
     public boolean assignsAutomatically(String poolName, Applicant applicant) {
         AllocatorPool pool = pools.byName(poolName);
-        return pool != null && pool.pool().autoAssign() && pool.closedWithoutRequest(applicant) == null;
+        return pool != null && pool.assignsAutomatically(applicant);
     }
 
     /**
@@ -209,8 +215,7 @@ public final class Allocator {
     public List<String> describePoolOrder(Applicant applicant) {
         return Stream.concat(pools.pinned().stream(), pools.plain().stream())
                 .map(pool -> {
-                    Why closed = pool.closedWithoutRequest(applicant);
-                    if (closed != null) {
+                    if (pool.closedWithoutRequest(applicant) != null) {
                         return pool.name() + " (skipped: serviceAllocation does not match)";
                     }
                     return pool.pool().autoAssign() ? pool.name() : pool.name() + " (skipped: autoAssign is false)";
@@ -287,19 +292,14 @@ public final class Allocator {
             List<AllocatorPool> pools, Applicant applicant, List<List<Families>> rounds) {
         for (List<Families> attempts : rounds) {
             for (AllocatorPool pool : pools) {
-                List<IpAddress> chosen = chooseWithoutRequest(pool, applicant, attempts);
+                List<IpAddress> chosen =
+                        pool.assignsAutomatically(applicant) ? chooseFirst(pool, applicant, attempts) : List.of();
                 if (!chosen.isEmpty()) {
                     return chosen;
                 }
             }
         }
         return List.of();
-    }
-
-    private static List<IpAddress> chooseWithoutRequest(
-            AllocatorPool pool, Applicant applicant, List<Families> attempts) {
-        boolean open = pool.pool().autoAssign() && pool.closedWithoutRequest(applicant) == null;
-        return open ? chooseFirst(pool, applicant, attempts) : List.of();
     }
 
     /** Returns the IPs of the first attempt that succeeds. */
@@ -442,7 +442,7 @@ public final class Allocator {
         return pool;
     }
 
-    private Assignment rename(Assignment assignment, String pool) {
+    private void rename(Assignment assignment, String pool) {
         Assignment renamed = new Assignment(
                 assignment.service(), pool, assignment.addresses(), assignment.ports(), assignment.sharing());
         assignments.put(assignment.service(), renamed);
@@ -452,7 +452,6 @@ public final class Allocator {
                 use.replace(assignment, renamed);
             }
         }
-        return renamed;
     }
 
     private void moveTo(PoolTable next) {

@@ -84,6 +84,11 @@ final class AllocatorPool {
         return closed(applicant, boundToNamespaces());
     }
 
+    /** Returns whether the Service can get an IP of this pool without requesting it. */
+    boolean assignsAutomatically(Applicant applicant) {
+        return pool.autoAssign() && closedWithoutRequest(applicant) == null;
+    }
+
     private @Nullable Why closed(Applicant applicant, boolean onlyNamespaces) {
         if (pool.serviceAllocation().isEmpty()) {
             return null;
@@ -91,7 +96,12 @@ final class AllocatorPool {
         if (onlyNamespaces && !namespaces.contains(applicant.service().namespace())) {
             return Why.NOT_FOR_NAMESPACE;
         }
-        return selectsService(applicant) ? null : Why.NOT_SELECTED;
+        List<LabelSelector> selectors = pool.serviceAllocation().get().serviceSelectors();
+        return LabelSelector.anyOrNone(selectors, applicant.labels()) ? null : Why.NOT_SELECTED;
+    }
+
+    int priority() {
+        return pool.serviceAllocation().map(ServiceAllocation::priority).orElse(0);
     }
 
     boolean boundToNamespaces() {
@@ -103,20 +113,5 @@ final class AllocatorPool {
 
     PoolCounters counters() {
         return new PoolCounters(v4.assigned(), v6.assigned(), v4.available(), v6.available(), services);
-    }
-
-    private boolean selectsService(Applicant applicant) {
-        List<LabelSelector> selectors = pool.serviceAllocation()
-                .map(ServiceAllocation::serviceSelectors)
-                .orElse(List.of());
-        if (selectors.isEmpty()) {
-            return true;
-        }
-        for (LabelSelector selector : selectors) {
-            if (selector.matches(applicant.labels())) {
-                return true;
-            }
-        }
-        return false;
     }
 }

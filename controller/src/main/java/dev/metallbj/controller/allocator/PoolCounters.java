@@ -1,5 +1,7 @@
 package dev.metallbj.controller.allocator;
 
+import dev.metallbj.config.Pool;
+
 /**
  * The counters in the status of an {@code IPAddressPool}. All saturate at 2^63-1.
  *
@@ -12,14 +14,10 @@ package dev.metallbj.controller.allocator;
 public record PoolCounters(long assignedIpv4, long assignedIpv6, long availableIpv4, long availableIpv6, int services) {
     /** Addresses of both families that the pool may give out or has given out. */
     public long totalIpv4() {
-        return saturatingAdd(assignedIpv4, availableIpv4);
+        return Pool.saturatingAdd(assignedIpv4, availableIpv4);
     }
 
     public long totalIpv6() {
-        return saturatingAdd(assignedIpv6, availableIpv6);
-    }
-
-    private static long saturatingAdd(long a, long b) {
-        return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
+        return Pool.saturatingAdd(assignedIpv6, availableIpv6);
     }
 }

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,6 +16,27 @@ import org.jspecify.annotations.Nullable;
 
 /** The pools of one configuration: by name, by address, and in the order in which they are tried. */
 final class PoolTable {
+    private static final Comparator<AllocatorPool> BY_NAME = Comparator.comparing(AllocatorPool::name);
+
+    /**
+     * Orders pools with a {@code serviceAllocation} by priority, with no priority last. At equal priority, pools that
+     * are bound to namespaces come first, and each group is ordered by name. Without a priority, the unbound pools come
+     * first, in reverse name order. This is the result of MetalLB's sort, and IPs must not move when one controller
+     * replaces the other (behaviour 4.3).
+     */
+    private static final Comparator<AllocatorPool> BY_PRIORITY = (a, b) -> {
+        int priorityA = a.priority();
+        int priorityB = b.priority();
+        if (priorityA != priorityB) {
+            return priorityA == 0 ? 1 : priorityB == 0 ? -1 : Integer.compare(priorityA, priorityB);
+        }
+        boolean hasPriority = priorityA != 0;
+        if (a.boundToNamespaces() != b.boundToNamespaces()) {
+            return a.boundToNamespaces() == hasPriority ? -1 : 1;
+        }
+        return hasPriority || a.boundToNamespaces() ? BY_NAME.compare(a, b) : BY_NAME.compare(b, a);
+    };
+
     private final TreeMap<String, AllocatorPool> byName = new TreeMap<>();
     // By first address, one map a family: an IPv4 address lies numerically inside ::/0.
     private final TreeMap<IpAddress, PoolRange> v4 = new TreeMap<>();
@@ -34,8 +56,8 @@ final class PoolTable {
                 }
             }
         }
-        pinned.sort(PoolOrder.PINNED);
-        plain.sort(PoolOrder.PLAIN);
+        pinned.sort(BY_PRIORITY);
+        plain.sort(BY_NAME);
     }
 
     @Nullable

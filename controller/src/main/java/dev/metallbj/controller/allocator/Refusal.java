@@ -58,7 +58,7 @@ public sealed interface Refusal extends Allocation {
     record MoreThanTwo(List<IpAddress> addresses) implements Refusal {
         @Override
         public String message() {
-            return "more than two addresses " + Texts.list(addresses);
+            return "more than two addresses " + Truncation.quoteAll(addresses);
         }
     }
 
@@ -127,12 +127,7 @@ public sealed interface Refusal extends Allocation {
 
         /** Whether any pool was open to the Service. */
         public boolean anyTried() {
-            for (PoolReason reason : pools) {
-                if (reason.why().tried()) {
-                    return true;
-                }
-            }
-            return false;
+            return pools.stream().anyMatch(reason -> reason.why().tried());
         }
     }
 

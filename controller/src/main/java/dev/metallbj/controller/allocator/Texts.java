@@ -22,15 +22,6 @@ final class Texts {
 
     private Texts() {}
 
-    /** Formats IPs as {@code ["192.0.2.1" "2001:db8::1"]}, separated by spaces. */
-    static String list(List<IpAddress> addresses) {
-        StringBuilder text = new StringBuilder("[");
-        for (IpAddress address : addresses) {
-            text.append(text.length() > 1 ? " \"" : "\"").append(address).append('"');
-        }
-        return text.append(']').toString();
-    }
-
     static String commas(List<ServiceKey> services) {
         List<String> first = new ArrayList<>();
         int length = -1;
@@ -62,7 +53,7 @@ final class Texts {
             where.add(where(place));
             allSomewhere &= place.pool().isPresent() && !place.avoided();
         }
-        return list(addresses) + " is not allowed in config: " + String.join(", ", where)
+        return Truncation.quoteAll(addresses) + " is not allowed in config: " + String.join(", ", where)
                 + (allSomewhere ? "; all addresses of a service must be from one pool" : "");
     }
 
@@ -194,11 +185,6 @@ final class Texts {
     }
 
     private static boolean any(List<PoolReason> pools, Why why) {
-        for (PoolReason reason : pools) {
-            if (reason.why() == why) {
-                return true;
-            }
-        }
-        return false;
+        return pools.stream().anyMatch(reason -> reason.why() == why);
     }
 }

@@ -195,7 +195,6 @@ final class AnnouncerWatch implements AutoCloseable {
         return new NodeFacts(
                 change.key(),
                 labels == null ? Map.of() : labels,
-                labels != null && labels.containsKey(NodeFacts.EXCLUDE_LABEL),
                 node.isTrue("Ready") && !node.getSpec().unschedulable());
     }
 

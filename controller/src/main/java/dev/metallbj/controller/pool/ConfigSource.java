@@ -1,7 +1,6 @@
 package dev.metallbj.controller.pool;
 
 import dev.metallbj.config.Config;
-import dev.metallbj.config.Pool;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
@@ -214,13 +213,8 @@ public final class ConfigSource<P extends HasMetadata> {
     }
 
     private static boolean needsNamespaces(Config config) {
-        for (Pool pool : config.pools()) {
-            if (pool.serviceAllocation()
-                    .filter(allocation -> !allocation.namespaceSelectors().isEmpty())
-                    .isPresent()) {
-                return true;
-            }
-        }
-        return false;
+        return config.pools().stream()
+                .flatMap(pool -> pool.serviceAllocation().stream())
+                .anyMatch(allocation -> !allocation.namespaceSelectors().isEmpty());
     }
 }

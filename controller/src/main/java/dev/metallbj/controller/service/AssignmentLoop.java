@@ -4,7 +4,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.PoolChange;
+import dev.metallbj.controller.allocator.Allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.home.choice.CorrectionRateLimiter;

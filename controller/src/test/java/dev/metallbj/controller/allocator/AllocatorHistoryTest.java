@@ -79,7 +79,7 @@ class AllocatorHistoryTest {
             }
             Map<ServiceKey, Assignment> before = new HashMap<>();
             allocator.assignments().forEach(each -> before.put(each.service(), each));
-            PoolChange change = allocator.setPools(next, Map.of());
+            Allocator.PoolChange change = allocator.setPools(next, Map.of());
             pools = change.changed() ? next : pools;
             for (Assignment lost : change.lost()) {
                 assertTrue(poolOf(lost.addresses()).isEmpty(), name + ": lost " + lost + " although it fits");

@@ -416,7 +416,7 @@ class ServiceHomesTest {
     private static Optional<Announcers> nodes(String... names) {
         Map<String, NodeFacts> nodes = new HashMap<>();
         for (String name : names) {
-            nodes.put(name, new NodeFacts(name, Map.of(), false, true));
+            nodes.put(name, new NodeFacts(name, Map.of(), true));
         }
         return Optional.of(new Announcers(nodes, nodes.keySet(), List.of(FOR_ALL)));
     }

@@ -268,7 +268,6 @@ final class TestCluster implements StatusSource {
                 new NodeFacts(
                         name,
                         node.view().labels(),
-                        node.view().isExcludedByLabel(),
                         node.isReady() && !node.view().unschedulable())));
         return new ClusterSnapshot(
                 now,

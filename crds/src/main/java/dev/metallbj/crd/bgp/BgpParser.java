@@ -46,6 +46,14 @@ public final class BgpParser {
         return new BgpParser(pools, nodeLabels, before).parseAll(objects);
     }
 
+    /**
+     * Reads an advertisement even if it is invalid, for callers that only need to know what it selects. Communities
+     * that a Community object defines are omitted.
+     */
+    public static Advertisement readLeniently(BGPAdvertisement resource, List<Pool> pools) {
+        return new BgpAdvertisementReader(resource, new FieldValidator(resource)).read(pools, new CommunityResolver());
+    }
+
     private ParsedBgp parseAll(BgpObjects objects) {
         Map<String, BfdProfile> profiles = readProfiles(objects.profiles());
         CommunityResolver names = new CommunityResolver();

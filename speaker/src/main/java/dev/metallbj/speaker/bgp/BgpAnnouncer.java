@@ -11,7 +11,6 @@ import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
-import dev.metallbj.crd.bgp.StoredAdvertisement;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.runtime.http.Health;
@@ -251,7 +250,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     /** Returns the pools that any advertisement selects, on any node. */
     private static Set<String> advertisedPools(BgpObjects objects, List<Pool> pools) {
         return objects.advertisements().stream()
-                .flatMap(advertisement -> StoredAdvertisement.read(advertisement, pools).pools().stream())
+                .flatMap(advertisement -> BgpParser.readLeniently(advertisement, pools).pools().stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 

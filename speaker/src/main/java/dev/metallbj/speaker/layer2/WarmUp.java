@@ -138,7 +138,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         Peer peer = new Peer(other, Optional.of(META), now, now);
         Group group = new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE);
         Members members = Members.of(group.live()).with(NODE);
-        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.SET_4), group);
+        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
         stages.macs().follow(group);
         stages.planner().follow(group, OPEN, true, now);
         if (other == Status.ALIVE) {

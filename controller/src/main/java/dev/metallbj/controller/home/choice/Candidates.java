@@ -3,81 +3,48 @@ package dev.metallbj.controller.home.choice;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.Pool;
-import java.util.ArrayList;
+import dev.metallbj.election.Election;
+import dev.metallbj.election.Members;
+import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.election.RuleSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The nodes that are eligible as home nodes, for one state of pools, nodes and speakers. Results are cached by
- * advertisements, so 10,000 Services cost as much as one.
+ * Finds the nodes that are eligible as home nodes: the usable nodes that the {@link Election} ranks first. An instance
+ * covers one state of pools, nodes and speakers. It caches results by advertisements, so 10,000 Services cost as much
+ * as one. Not thread-safe.
  */
 public final class Candidates {
-    private static final int NONE = 0;
-
-    /** More than the weights of all advertisements together. */
-    private static final int ABOVE_EXCLUDED = 1 << 30;
-
-    private final Announcers announcers;
     private final Config config;
-    private final Map<List<L2Advertisement>, List<String>> known = new HashMap<>();
+    private final NodeSnapshot honoringExcludeLabel;
+    private final NodeSnapshot ignoringExcludeLabel;
+    private final Map<List<L2Advertisement>, List<String>> cache = new HashMap<>();
 
-    /** Works out nothing yet. */
     public Candidates(List<Pool> pools, Announcers announcers) {
-        this.announcers = announcers;
+        List<NodeView> usable = announcers.nodes().values().stream()
+                .filter(NodeFacts::isUsable)
+                .map(node -> new NodeView(node.name(), node.labels(), false, false))
+                .toList();
+        Members members = Members.of(announcers.speaking());
         this.config = new Config(pools, announcers.advertisements());
+        this.honoringExcludeLabel = new NodeSnapshot(usable, members, false, RuleSet.newest());
+        this.ignoringExcludeLabel = new NodeSnapshot(usable, members, true, RuleSet.newest());
     }
 
-    /**
-     * Names of the nodes, in no order; none where no advertisement is for the Service.
-     *
-     * @param pool that its addresses are from
-     * @param labels of the Service
-     */
-    public List<String> of(String pool, Map<String, String> labels) {
-        List<L2Advertisement> advertisements = new ArrayList<>();
-        for (L2Advertisement advertisement : config.advertisementsOf(pool)) {
-            if (advertisement.selectsService(labels)) {
-                advertisements.add(advertisement);
-            }
-        }
-        return known.computeIfAbsent(advertisements, this::best);
+    /** Returns the node names in no particular order; none if no advertisement selects the pool and the Service. */
+    public List<String> of(String pool, Map<String, String> serviceLabels) {
+        List<L2Advertisement> advertisements = config.advertisementsOf(pool).stream()
+                .filter(advertisement -> advertisement.selectsService(serviceLabels))
+                .toList();
+        return cache.computeIfAbsent(advertisements, this::findBest);
     }
 
-    /**
-     * Returns the best nodes: those without the exclusion label first, and then those that the advertisements prefer
-     * most.
-     */
-    private List<String> best(List<L2Advertisement> advertisements) {
-        List<String> best = new ArrayList<>();
-        int highest = 0;
-        for (String name : announcers.speaking()) {
-            NodeFacts node = announcers.nodes().get(name);
-            int rank = node == null || !node.isUsable() ? NONE : rank(node, advertisements);
-            if (rank > highest) {
-                best.clear();
-                highest = rank;
-            }
-            if (rank == highest && rank != NONE) {
-                best.add(name);
-            }
-        }
-        return List.copyOf(best);
-    }
-
-    /** The preference as in the election (behaviour 5.5), above that of every excluded node. */
-    private static int rank(NodeFacts node, List<L2Advertisement> advertisements) {
-        boolean isSelected = false;
-        int preference = 1;
-        for (L2Advertisement advertisement : advertisements) {
-            if (advertisement.selectsNode(node.labels())) {
-                isSelected = true;
-                preference += advertisement.preference(node.labels());
-            }
-        }
-        if (!isSelected) {
-            return NONE;
-        }
-        return node.isExcluded() ? preference : preference + ABOVE_EXCLUDED;
+    // Nodes with the exclusion label are a last resort, because the speakers may run with --ignore-exclude-lb.
+    private List<String> findBest(List<L2Advertisement> advertisements) {
+        List<String> best = Election.bestCandidates(advertisements, honoringExcludeLabel);
+        return best.isEmpty() ? Election.bestCandidates(advertisements, ignoringExcludeLabel) : best;
     }
 }

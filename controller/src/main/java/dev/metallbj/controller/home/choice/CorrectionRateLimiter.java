@@ -3,7 +3,6 @@ package dev.metallbj.controller.home.choice;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * Limits how often the controller corrects the same annotation value. A GitOps tool that restores its own value would
@@ -31,7 +30,9 @@ public final class CorrectionRateLimiter {
         if (before == null || !before.text.equals(text) || now - before.since > WINDOW.toNanos()) {
             answered.remove(service);
             answered.put(service, new Answered(text, now, 1));
-            forgetEldest();
+            if (answered.size() > REMEMBERED) {
+                answered.pollFirstEntry();
+            }
             return true;
         }
         if (before.times >= ANSWERS) {
@@ -39,12 +40,5 @@ public final class CorrectionRateLimiter {
         }
         answered.put(service, new Answered(text, before.since, before.times + 1));
         return true;
-    }
-
-    private void forgetEldest() {
-        if (answered.size() > REMEMBERED) {
-            Map.Entry<ServiceKey, Answered> eldest = answered.firstEntry();
-            answered.remove(eldest.getKey());
-        }
     }
 }

@@ -1,12 +1,8 @@
 package dev.metallbj.controller.home.choice;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.metallbj.config.IpAddress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.metallbj.election.NodeOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -88,7 +84,7 @@ public final class HomeTable {
                 equals.add(node);
             }
         }
-        return present.filter(equals::contains).or(() -> first(equals, addresses.getFirst()));
+        return present.filter(equals::contains).or(() -> NodeOrder.lowestHash(addresses.getFirst(), equals));
     }
 
     private List<String> homes(List<IpAddress> addresses) {
@@ -100,32 +96,5 @@ public final class HomeTable {
             }
         }
         return names;
-    }
-
-    private static Optional<String> first(List<String> nodes, IpAddress address) {
-        if (nodes.size() < 2) {
-            return nodes.stream().findFirst();
-        }
-        MessageDigest digest = sha256();
-        byte[] suffix = ("#" + address).getBytes(UTF_8);
-        String first = "";
-        byte[] lowest = {};
-        for (String node : nodes) {
-            digest.update(node.getBytes(UTF_8));
-            byte[] hash = digest.digest(suffix);
-            if (first.isEmpty() || Arrays.compareUnsigned(hash, lowest) < 0) {
-                first = node;
-                lowest = hash;
-            }
-        }
-        return Optional.of(first);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

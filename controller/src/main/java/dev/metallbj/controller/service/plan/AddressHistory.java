@@ -126,11 +126,7 @@ public final class AddressHistory {
     }
 
     private static List<IpAddress> addresses(List<String> texts) {
-        List<IpAddress> addresses = new ArrayList<>(texts.size());
-        for (String text : texts) {
-            IpAddress.tryParse(text).ifPresent(addresses::add);
-        }
-        return addresses;
+        return texts.stream().flatMap(text -> IpAddress.tryParse(text).stream()).toList();
     }
 
     private static List<IpAddress> newest(Collection<IpAddress> all) {

@@ -104,14 +104,10 @@ final class PlanBuilder {
         if (written && service.annotations().allocatedFrom().equals(pool) && suffices(condition)) {
             return plan(Optional.empty(), waiting);
         }
-        List<String> ingress = new ArrayList<>();
-        for (IpAddress address : assignment.addresses()) {
-            ingress.add(address.toString());
-        }
-        return plan(
-                Optional.of(new DesiredStatus(
-                        written ? service.ingress() : List.copyOf(ingress), pool, Optional.of(condition))),
-                waiting);
+        List<String> ingress = written
+                ? service.ingress()
+                : assignment.addresses().stream().map(IpAddress::toString).toList();
+        return plan(Optional.of(new DesiredStatus(ingress, pool, Optional.of(condition))), waiting);
     }
 
     // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.

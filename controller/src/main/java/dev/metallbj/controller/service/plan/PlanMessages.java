@@ -6,8 +6,8 @@ import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.SuggestedFix;
-import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.text.Truncation;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ public final class PlanMessages {
     }
 
     static String assigned(Assignment assignment) {
-        return "Assigned IP " + ParsedAddresses.quoted(assignment.addresses()) + " from the pool \"" + assignment.pool()
+        return "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + " from the pool \"" + assignment.pool()
                 + "\"";
     }
 
@@ -62,14 +62,14 @@ public final class PlanMessages {
 
     /** @param lost the Service's previous IPs; may be empty */
     static String inPlaceOf(List<IpAddress> lost) {
-        return lost.isEmpty() ? "" : ": replaces " + ParsedAddresses.quoted(lost);
+        return lost.isEmpty() ? "" : ": replaces " + Truncation.quoteAll(lost);
     }
 
     /** @param lost the Service's previous IPs; may be empty */
     static String withLost(String problem, List<IpAddress> lost) {
         return lost.isEmpty()
                 ? problem
-                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + ParsedAddresses.quoted(lost);
+                : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + Truncation.quoteAll(lost);
     }
 
     /** Which addresses a Service needs. */

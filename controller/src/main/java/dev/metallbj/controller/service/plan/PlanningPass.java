@@ -22,6 +22,7 @@ import dev.metallbj.controller.service.request.RequestedAddresses.None;
 import dev.metallbj.controller.service.request.RequestedAddresses.These;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -93,8 +94,8 @@ final class PlanningPass {
             case ClusterFamilies.Unknown(String problem) ->
                 outcome.untouched(warning(
                         "noclusterIPsIPFamily",
-                        "Failed to retrieve ClusterIPs IPFamily for " + ParsedAddresses.quoted(service.clusterIps())
-                                + " " + service.clusterIps().getFirst() + ": " + problem));
+                        "Failed to retrieve ClusterIPs IPFamily for " + Truncation.quoteAll(service.clusterIps()) + " "
+                                + service.clusterIps().getFirst() + ": " + problem));
             case ClusterFamilies.Known known -> converge(known, current);
         };
     }
@@ -108,7 +109,7 @@ final class PlanningPass {
             case ParsedAddresses.Bad bad -> {
                 outcome.addEvent(warning(
                         "nolbIPsIPFamily",
-                        "Failed to retrieve LBIPs IPFamily for " + ParsedAddresses.quoted(present) + ": "
+                        "Failed to retrieve LBIPs IPFamily for " + Truncation.quoteAll(present) + ": "
                                 + bad.problem()));
                 yield List.of();
             }
@@ -237,7 +238,7 @@ final class PlanningPass {
     }
 
     private Plan assign(List<IpAddress> addresses, Families families, List<IpAddress> current) {
-        String list = ParsedAddresses.quoted(addresses);
+        String list = Truncation.quoteAll(addresses);
         if (!families.sameAs(Families.of(addresses))) {
             return refusedRequest(
                     new Waiting.ForCorrection(),
@@ -324,7 +325,7 @@ final class PlanningPass {
     private Plan given(Assignment assignment, Families families, List<IpAddress> current) {
         outcome.addEvent(normal(
                 "IPAllocated",
-                "Assigned IP " + ParsedAddresses.quoted(assignment.addresses()) + inPlaceOf(assignment, current)));
+                "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + inPlaceOf(assignment, current)));
         return complete(assignment, families, current);
     }
 

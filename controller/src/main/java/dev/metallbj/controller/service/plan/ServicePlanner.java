@@ -200,10 +200,6 @@ public final class ServicePlanner {
         if (assignment.isEmpty() || !service.ingress().equals(unseenWrites.get(service.key()))) {
             return service.ingress();
         }
-        List<String> texts = new ArrayList<>();
-        for (IpAddress address : assignment.get().addresses()) {
-            texts.add(address.toString());
-        }
-        return texts;
+        return assignment.get().addresses().stream().map(IpAddress::toString).toList();
     }
 }

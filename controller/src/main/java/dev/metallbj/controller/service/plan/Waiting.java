@@ -5,9 +5,9 @@ import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.Refusal.Why;
 import dev.metallbj.controller.service.request.PendingReason;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What must change, other than the Service itself, before planning it again can give another result. */
 public sealed interface Waiting {
@@ -87,12 +87,9 @@ public sealed interface Waiting {
     }
 
     private static Set<String> fullPools(Refusal.Exhausted exhausted) {
-        Set<String> full = new HashSet<>();
-        for (Refusal.PoolReason reason : exhausted.pools()) {
-            if (reason.why() == Why.FULL) {
-                full.add(reason.pool());
-            }
-        }
-        return full;
+        return exhausted.pools().stream()
+                .filter(reason -> reason.why() == Why.FULL)
+                .map(Refusal.PoolReason::pool)
+                .collect(Collectors.toSet());
     }
 }

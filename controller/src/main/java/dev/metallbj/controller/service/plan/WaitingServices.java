@@ -7,7 +7,6 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -243,10 +242,6 @@ public final class WaitingServices {
     }
 
     private static List<ServiceKey> keys(Set<Waiter> waiters) {
-        List<ServiceKey> keys = new ArrayList<>(waiters.size());
-        for (Waiter waiter : waiters) {
-            keys.add(waiter.service());
-        }
-        return keys;
+        return waiters.stream().map(Waiter::service).toList();
     }
 }

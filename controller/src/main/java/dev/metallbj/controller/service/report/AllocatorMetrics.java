@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.report;
 
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -54,8 +55,8 @@ public final class AllocatorMetrics {
     }
 
     private void show(String pool, PoolCounters counters) {
-        total.set(saturatingAdd(counters.totalIpv4(), counters.totalIpv6()), pool);
-        long used = saturatingAdd(counters.assignedIpv4(), counters.assignedIpv6());
+        total.set(Pool.saturatingAdd(counters.totalIpv4(), counters.totalIpv6()), pool);
+        long used = Pool.saturatingAdd(counters.assignedIpv4(), counters.assignedIpv6());
         inUseTotal.set(used, pool);
         inUse.set(used, pool);
         ipv4Total.set(counters.totalIpv4(), pool);
@@ -71,9 +72,5 @@ public final class AllocatorMetrics {
 
     private static GaugeFamily family(Metrics metrics, String name, String help) {
         return metrics.gauge(PREFIX + name, help, "pool");
-    }
-
-    private static long saturatingAdd(long a, long b) {
-        return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
     }
 }

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service.request;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,26 +28,18 @@ public sealed interface ParsedAddresses {
         for (String text : texts) {
             Optional<IpAddress> address = IpAddress.tryParse(text);
             if (address.isEmpty()) {
-                return new Bad("IPFamilyForAddresses: Invalid address " + quoted(texts));
+                return new Bad("IPFamilyForAddresses: Invalid address " + Truncation.quoteAll(texts));
             }
             addresses.add(address.get());
         }
         if (texts.size() > 2) {
-            return new Bad("IPFamilyForAddresses: invalid ips length " + texts.size() + " " + quoted(texts));
+            return new Bad(
+                    "IPFamilyForAddresses: invalid ips length " + texts.size() + " " + Truncation.quoteAll(texts));
         }
         if (addresses.size() == 2
                 && addresses.get(0).family() == addresses.get(1).family()) {
-            return new Bad("IPFamilyForAddresses: same address family " + quoted(texts));
+            return new Bad("IPFamilyForAddresses: same address family " + Truncation.quoteAll(texts));
         }
         return new Good(List.copyOf(addresses));
-    }
-
-    /** {@code ["192.0.2.1" "2001:db8::1"]}. */
-    static String quoted(List<?> texts) {
-        StringBuilder list = new StringBuilder("[");
-        for (Object text : texts) {
-            list.append(list.length() > 1 ? " \"" : "\"").append(text).append('"');
-        }
-        return list.append(']').toString();
     }
 }

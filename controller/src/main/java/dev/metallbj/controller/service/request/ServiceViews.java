@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /** Converts a cached Service into a {@link ServiceView}. Pure; any thread. */
@@ -84,13 +85,8 @@ public final class ServiceViews {
 
     /** Formats a selector as {@code a=b,c=d}, sorted by key, for comparison (behaviour 3.3). */
     static String selector(Map<String, String> selector) {
-        StringBuilder text = new StringBuilder();
-        for (Map.Entry<String, String> entry : new TreeMap<>(selector).entrySet()) {
-            text.append(text.isEmpty() ? "" : ",")
-                    .append(entry.getKey())
-                    .append('=')
-                    .append(entry.getValue());
-        }
+        StringJoiner text = new StringJoiner(",");
+        new TreeMap<>(selector).forEach((key, value) -> text.add(key + "=" + value));
         return text.toString();
     }
 

@@ -38,19 +38,15 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
     /** Queues the task. Any thread; does nothing once the thread is closed. */
     @Override
     public void execute(Runnable task) {
-        try {
-            executor.execute(guarded(task));
-        } catch (RejectedExecutionException closed) {
-            LOG.atDebug().log("a task came after the end");
-        }
+        after(Duration.ZERO, task);
     }
 
     /** Runs the task once, not before {@code delay} has passed. */
     public void after(Duration delay, Runnable task) {
         try {
             var _ = executor.schedule(guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
-            LOG.atDebug().log("a task came after the end");
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug().log("dropped a task that was submitted after shutdown");
         }
     }
 
@@ -59,8 +55,8 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         try {
             var _ = executor.scheduleWithFixedDelay(
                     guarded(task), period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
-            LOG.atDebug().log("a task came after the end");
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug().log("dropped a task that was submitted after shutdown");
         }
     }
 

@@ -68,9 +68,4 @@ public final class ConditionRefreshQueue {
     public boolean isIdle() {
         return allowance == AT_ONCE && oldestFirst.isEmpty();
     }
-
-    /** How many wait. */
-    int size() {
-        return oldestFirst.size();
-    }
 }

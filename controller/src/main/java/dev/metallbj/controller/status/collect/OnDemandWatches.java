@@ -15,7 +15,7 @@ import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BGPSessionState;
-import dev.metallbj.crd.bgp.StoredAdvertisement;
+import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.Times;
 import dev.metallbj.runtime.kubernetes.WatchRights;
@@ -123,7 +123,7 @@ public final class OnDemandWatches implements AutoCloseable {
         BgpState bgp = new BgpState(
                 Map.copyOf(peers.all()),
                 advertisements.all().values().stream()
-                        .map(object -> StoredAdvertisement.read(object, pools))
+                        .map(object -> BgpParser.readLeniently(object, pools))
                         .sorted(Comparator.comparing(Advertisement::name))
                         .toList(),
                 sessions.all().values().stream()

@@ -6,6 +6,7 @@ import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
+import dev.metallbj.election.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ class CandidatesTest {
     @BeforeEach
     void threeNodes() throws Exception {
         for (String name : List.of("a", "b", "c")) {
-            nodes.put(name, new NodeFacts(name, Map.of("name", name), false, true));
+            nodes.put(name, new NodeFacts(name, Map.of("name", name), true));
         }
     }
 
@@ -38,7 +39,7 @@ class CandidatesTest {
 
     @Test
     void oneThatIsCordonedOrNotReadyIsNone() throws Exception {
-        nodes.put("b", new NodeFacts("b", NO_LABELS, false, false));
+        nodes.put("b", new NodeFacts("b", NO_LABELS, false));
         assertEquals(Set.of("a", "c"), of(NO_LABELS, advertisement(List.of(), List.of(), List.of())));
     }
 
@@ -46,7 +47,7 @@ class CandidatesTest {
     void anExcludedOneIsNoFirstChoice() throws Exception {
         L2Advertisement prefersB =
                 advertisement(List.of(), List.of(), List.of(new L2Advertisement.PreferredNodes(100, named("b"))));
-        nodes.put("b", new NodeFacts("b", Map.of("name", "b"), true, true));
+        nodes.put("b", new NodeFacts("b", Map.of("name", "b", NodeView.EXCLUDE_LABEL, ""), true));
         assertEquals(Set.of("a", "c"), of(NO_LABELS, prefersB));
         speaking = Set.of("b");
         assertEquals(Set.of("b"), of(NO_LABELS, prefersB), "the speakers may have been told to ignore that label");
@@ -64,7 +65,7 @@ class CandidatesTest {
                         new L2Advertisement.PreferredNodes(2, named("b")),
                         new L2Advertisement.PreferredNodes(100, named("c"))));
         assertEquals(Set.of("b"), of(NO_LABELS, prefersB));
-        nodes.put("b", new NodeFacts("b", NO_LABELS, false, false));
+        nodes.put("b", new NodeFacts("b", NO_LABELS, false));
         assertEquals(Set.of("a"), of(NO_LABELS, prefersB));
     }
 

@@ -129,11 +129,6 @@ public final class Views {
             return this;
         }
 
-        Svc says(AssignedCondition newCondition) {
-            condition = Optional.of(newCondition);
-            return this;
-        }
-
         Optional<AssignedCondition> condition() {
             return condition;
         }

@@ -49,10 +49,7 @@ public final class HomeController {
                 .forEach((name, node) -> nodes.put(
                         name,
                         new NodeFacts(
-                                name,
-                                node.labels(),
-                                node.isExcludedByLabel(),
-                                state.readyNodes().contains(name) && !node.unschedulable())));
+                                name, node.labels(), state.readyNodes().contains(name) && !node.unschedulable())));
         Config config = cluster.config();
         Candidates candidates =
                 new Candidates(config.pools(), new Announcers(nodes, state.readySpeakers(), config.advertisements()));
