@@ -22,7 +22,6 @@ import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -195,8 +194,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
-    public Revisions revisions() {
-        return revisions.read();
+    public long homeRevision() {
+        return revisions.newestHome();
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Objects;
 
@@ -13,7 +12,7 @@ import java.util.Objects;
  * Tracks the newest resourceVersions that were read. Written by the client's callback thread, and read by any thread.
  */
 final class ServiceRevisions {
-    private volatile Revisions read = Revisions.NONE;
+    private volatile long newestHome;
 
     private volatile long newest;
 
@@ -42,8 +41,9 @@ final class ServiceRevisions {
                         Objects.requireNonNullElse(object.getMetadata().getResourceVersion(), ""));
     }
 
-    Revisions read() {
-        return read;
+    /** Returns the resourceVersion of the newest home node decision. */
+    long newestHome() {
+        return newestHome;
     }
 
     /** Records a change of a Service. */
@@ -57,9 +57,8 @@ final class ServiceRevisions {
         // After etcd is restored, resourceVersions continue from a lower value.
         boolean isRestored =
                 change.before().filter(before -> revision < before.revision()).isPresent();
-        Revisions last = isRestored ? Revisions.NONE : read;
-        read = new Revisions(
-                Math.max(last.services(), revision),
-                Math.max(last.homes(), service.home().map(HomeNode::revision).orElse(0L)));
+        newestHome = Math.max(
+                isRestored ? 0 : newestHome,
+                service.home().map(HomeNode::revision).orElse(0L));
     }
 }

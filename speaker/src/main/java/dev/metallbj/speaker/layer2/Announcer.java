@@ -312,7 +312,7 @@ public final class Announcer {
             metrics.reconciled(around.nanoTime().getAsLong() - decided.begun());
         }
         if (isRead) {
-            long newestHome = around.cluster().revisions().homes();
+            long newestHome = around.cluster().homeRevision();
             ownMeta.use(
                     seen.group(),
                     newestHome,

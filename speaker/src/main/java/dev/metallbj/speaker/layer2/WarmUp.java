@@ -26,7 +26,6 @@ import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
@@ -222,8 +221,8 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     }
 
     @Override
-    public Revisions revisions() {
-        return Revisions.NONE;
+    public long homeRevision() {
+        return 0;
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
 import java.util.Optional;
@@ -16,22 +15,27 @@ class ServiceRevisionsTest {
 
     @Test
     void knowsTheNewestServiceAndTheNewestHome() {
-        assertEquals(Revisions.NONE, revisions.read());
+        assertNewest(0, 0);
         added(service(70, "node-1@40"));
         added(service(60, "node-2@50"));
         added(service(90, ""));
-        assertEquals(new Revisions(90, 50), revisions.read());
+        assertNewest(90, 50);
         updated(service(90, ""), service(95, "node-1"));
-        assertEquals(new Revisions(95, 95), revisions.read());
+        assertNewest(95, 95);
         added(service(0, "node-1@3"));
-        assertEquals(new Revisions(95, 95), revisions.read());
+        assertNewest(95, 95);
     }
 
     @Test
     void aStoreThatWasRestoredBeginsAnew() {
         added(service(9_000, "node-1@8000"));
         updated(service(9_000, "node-1@8000"), service(500, "node-1@400"));
-        assertEquals(new Revisions(500, 400), revisions.read());
+        assertNewest(500, 400);
+    }
+
+    private void assertNewest(long object, long home) {
+        assertEquals(object, revisions.newest());
+        assertEquals(home, revisions.newestHome());
     }
 
     private void added(Service service) {

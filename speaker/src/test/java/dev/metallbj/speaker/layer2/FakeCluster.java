@@ -13,7 +13,6 @@ import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -34,7 +33,8 @@ public class FakeCluster implements ClusterView {
     Config config = config(List.of());
     boolean read = true;
     boolean ready = true;
-    Revisions revisions = Revisions.NONE;
+    long revision;
+    long homeRevision;
     Members members = Members.EVERY_NODE;
     List<SpeakerPod> pods = List.of();
 
@@ -60,13 +60,13 @@ public class FakeCluster implements ClusterView {
     }
 
     @Override
-    public Revisions revisions() {
-        return revisions;
+    public long homeRevision() {
+        return homeRevision;
     }
 
     @Override
     public long revision() {
-        return revisions().services();
+        return revision;
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.metallbj.speaker.gossip.Group.Peer;
 import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
@@ -255,12 +254,14 @@ class HandoverTest {
         starting.gossip.phase(Phase.STARTING, 0);
         starting.cluster.read = false;
         starting.cluster.ready = false;
-        starting.cluster.revisions = new Revisions(50, 40);
+        starting.cluster.revision = 50;
+        starting.cluster.homeRevision = 40;
         starting.turn();
 
         starting.cluster.read = true;
         starting.cluster.ready = true;
-        starting.cluster.revisions = new Revisions(90, 80);
+        starting.cluster.revision = 90;
+        starting.cluster.homeRevision = 80;
         starting.turn();
 
         MemberMeta first = starting.gossip.firstSaid.orElseThrow();

@@ -6,7 +6,6 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,8 @@ import java.util.function.Consumer;
 /** The cluster as one host reads it: like all others, or as it was when the host lost the API server. */
 final class HostCluster extends FakeCluster {
     /** What the host knows while it reads nothing new. */
-    private record Old(Map<String, ServiceView> services, Collection<NodeView> nodes, Revisions revisions) {}
+    private record Old(
+            Map<String, ServiceView> services, Collection<NodeView> nodes, long revision, long homeRevision) {}
 
     private final FakeCluster all;
     private Optional<Old> old = Optional.empty();
@@ -28,7 +28,9 @@ final class HostCluster extends FakeCluster {
 
     /** Whether it reads what changes. What has changed meanwhile is read at once. */
     void reads(boolean may) {
-        old = may ? Optional.empty() : Optional.of(new Old(new TreeMap<>(all.services), all.nodes(), all.revisions()));
+        old = may
+                ? Optional.empty()
+                : Optional.of(new Old(new TreeMap<>(all.services), all.nodes(), all.revision(), all.homeRevision()));
     }
 
     boolean reads() {
@@ -60,8 +62,13 @@ final class HostCluster extends FakeCluster {
     }
 
     @Override
-    public Revisions revisions() {
-        return old.map(Old::revisions).orElseGet(all::revisions);
+    public long homeRevision() {
+        return old.map(Old::homeRevision).orElseGet(all::homeRevision);
+    }
+
+    @Override
+    public long revision() {
+        return old.map(Old::revision).orElseGet(all::revision);
     }
 
     @Override

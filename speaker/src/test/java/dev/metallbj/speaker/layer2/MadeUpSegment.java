@@ -474,7 +474,7 @@ final class MadeUpSegment {
                 true,
                 false,
                 Set.of(),
-                new Homes(Homes.UNDECIDED, false, host.seen.revisions().homes()),
+                new Homes(Homes.UNDECIDED, false, host.seen.homeRevision()),
                 Absence.NOTHING,
                 MemberMeta.Takeovers.NONE)));
     }

@@ -5,7 +5,6 @@ import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
-import dev.metallbj.speaker.layer2.ownership.ClusterView.Revisions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +60,11 @@ final class SegmentWithHomes {
 
     private void change(String name, ServiceView view) {
         revision++;
-        Revisions before = segment.cluster.revisions;
         segment.cluster.services.put("default/" + name, view);
-        segment.cluster.revisions = new Revisions(
-                revision,
-                Math.max(before.homes(), view.home().map(HomeNode::revision).orElse(0L)));
+        segment.cluster.revision = revision;
+        segment.cluster.homeRevision = Math.max(
+                segment.cluster.homeRevision,
+                view.home().map(HomeNode::revision).orElse(0L));
         segment.changed("default/" + name);
     }
 

@@ -26,7 +26,7 @@ final class SpeakerCache implements ClusterView {
     private final Runnable unwatch;
     private ApiState state = ApiState.EMPTY;
     private long requestedRevision;
-    private Revisions revisions = Revisions.NONE;
+    private long homeRevision;
     private boolean hasBeenReady;
     private boolean closed;
 
@@ -73,11 +73,9 @@ final class SpeakerCache implements ClusterView {
         hasBeenReady |= next.readyNodes().contains(node.name());
         next.services().forEach((key, service) -> {
             if (!service.equals(before.services().get(key))) {
-                revisions = new Revisions(
-                        Math.max(revisions.services(), service.revision()),
-                        Math.max(
-                                revisions.homes(),
-                                service.view().home().map(HomeNode::revision).orElse(0L)));
+                homeRevision = Math.max(
+                        homeRevision,
+                        service.view().home().map(HomeNode::revision).orElse(0L));
                 inbox.serviceChanged(key);
             }
         });
@@ -117,8 +115,8 @@ final class SpeakerCache implements ClusterView {
     }
 
     @Override
-    public Revisions revisions() {
-        return revisions;
+    public long homeRevision() {
+        return homeRevision;
     }
 
     @Override

@@ -26,19 +26,8 @@ public interface ClusterView {
     /** Calls {@code reader} with namespace/name of every Service that {@link #service} may know, in any order. */
     void forEachService(Consumer<String> reader);
 
-    /** Returns the newest resourceVersions that were read for Services. */
-    Revisions revisions();
-
-    /**
-     * A pair of resourceVersions. Each is 0 if it is not numeric or nothing has been read.
-     *
-     * @param services that of the newest Service
-     * @param homes that of the newest home node decision
-     */
-    record Revisions(long services, long homes) {
-        /** The value before anything has been read. */
-        public static final Revisions NONE = new Revisions(0, 0);
-    }
+    /** Returns the resourceVersion of the newest home node decision that was read, or 0 if there is none. */
+    long homeRevision();
 
     /** Returns the highest resourceVersion that was read of any Service, Node or EndpointSlice. */
     long revision();

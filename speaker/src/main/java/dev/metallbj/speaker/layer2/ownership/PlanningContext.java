@@ -89,8 +89,7 @@ final class PlanningContext {
     boolean hasTakenOverIps(String other) {
         return neighbors
                 .meta(other)
-                .filter(meta -> meta.takeovers().holdsIps()
-                        || meta.homes().seen() > cluster.revisions().homes())
+                .filter(meta -> meta.takeovers().holdsIps() || meta.homes().seen() > cluster.homeRevision())
                 .isPresent();
     }
 }

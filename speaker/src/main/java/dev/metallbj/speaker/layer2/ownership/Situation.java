@@ -250,7 +250,7 @@ final class Situation {
      */
     boolean losesDisagreement(String node, String interfaceName, long duration) {
         Optional<MemberMeta> meta = neighbors.isLive(node) ? neighbors.meta(node) : Optional.empty();
-        long homes = context.cluster.revisions().homes();
+        long homes = context.cluster.homeRevision();
         long otherHomes = meta.map(other -> other.homes().seen()).orElse(0L);
         long otherRevision =
                 meta.map(other -> other.takeovers().contestRevision()).orElse(0L);
