@@ -2,7 +2,6 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.network.AddressPlan;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.sql.Timestamp;
@@ -89,8 +88,8 @@ public final class AnswerProbe implements AutoCloseable {
             Ndp.of(frame)
                     .filter(message -> message.target().equals(ip))
                     .ifPresent(message -> note(message, clock.nanoTime(stamp)));
-        } else if (ArpPacket.decode(frame, frame.length) instanceof ArpPacket.Decoded.Valid valid) {
-            note(valid.packet(), clock.nanoTime(stamp));
+        } else {
+            ArpPacket.of(frame).ifPresent(packet -> note(packet, clock.nanoTime(stamp)));
         }
     }
 

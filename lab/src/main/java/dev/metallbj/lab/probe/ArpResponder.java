@@ -2,7 +2,6 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.sql.Timestamp;
@@ -45,8 +44,7 @@ public final class ArpResponder implements AutoCloseable {
     }
 
     private void read(byte[] frame, Timestamp stamp) {
-        if (ArpPacket.decode(frame, frame.length) instanceof ArpPacket.Decoded.Valid valid) {
-            ArpPacket question = valid.packet();
+        ArpPacket.of(frame).ifPresent(question -> {
             boolean claim = question.senderIp().equals(ip);
             if (!claim && !question.senderMac().equals(mac)) {
                 injector.send(new ArpPacket(
@@ -60,7 +58,7 @@ public final class ArpResponder implements AutoCloseable {
                         .encode());
                 answered.incrementAndGet();
             }
-        }
+        });
     }
 
     /** Returns the number of replies sent so far. */

@@ -2,7 +2,6 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.run.Notified;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -53,9 +52,7 @@ public final class ArpTimer implements AutoCloseable {
     }
 
     private void read(byte[] frame, Timestamp stamp) {
-        if (ArpPacket.decode(frame, frame.length) instanceof ArpPacket.Decoded.Valid valid) {
-            note(valid.packet(), KernelClock.epochNanos(stamp));
-        }
+        ArpPacket.of(frame).ifPresent(packet -> note(packet, KernelClock.epochNanos(stamp)));
     }
 
     private synchronized void note(ArpPacket packet, long nanos) {

@@ -3,7 +3,6 @@ package dev.metallbj.lab.probe;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.metallbj.lab.probe;
 
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.HexFormat;
@@ -38,9 +37,7 @@ public final class Frame {
 
     /** Returns the ARP packet, or empty if the frame is malformed or not ARP. */
     public Optional<ArpPacket> arp() {
-        return ArpPacket.decode(bytes, bytes.length) instanceof ArpPacket.Decoded.Valid valid
-                ? Optional.of(valid.packet())
-                : Optional.empty();
+        return ArpPacket.of(bytes);
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 public final class SystemCalls {
     static final int EINTR = 4;
     static final int EAGAIN = 11;
-    static final int ENODEV = 19;
     static final int ENOBUFS = 105;
 
     static {

@@ -197,7 +197,7 @@ class AnnouncerTest {
         bench.cluster.config = FakeCluster.config(List.of("eth1"));
         bench.cluster.service("web", WEB_IP);
         bench.pass(Duration.ofSeconds(10));
-        int ip = IpAddress.parse(WEB_IP).v4Bits();
+        IpAddress ip = IpAddress.parse(WEB_IP);
         assertEquals(Presence.ELSEWHERE, bench.published.get().presence(ip, "eth0"));
         assertEquals(Presence.HERE, bench.published.get().presence(ip, "eth1"));
         assertEquals(10, bench.sent.size());

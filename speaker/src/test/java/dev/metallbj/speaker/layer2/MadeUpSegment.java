@@ -378,9 +378,7 @@ final class MadeUpSegment {
     boolean answers(int number, String ip) {
         Host host = hosts.get(number);
         Announcements published = host.bench.published.get();
-        return host.alive
-                && host.bench.mayAnswer()
-                && published.presence(IpAddress.parse(ip).v4Bits(), "eth0") == Presence.HERE;
+        return host.alive && host.bench.mayAnswer() && published.presence(IpAddress.parse(ip), "eth0") == Presence.HERE;
     }
 
     private boolean gossips(int a, int b) {

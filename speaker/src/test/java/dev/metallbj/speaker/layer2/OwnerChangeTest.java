@@ -82,7 +82,7 @@ class OwnerChangeTest {
     }
 
     private boolean isOfAnother(IpAddress ip, long capturedNanos) {
-        return bench.published.get().isOfAnother(ip.v4Bits(), bench.now, () -> capturedNanos / 1_000_000);
+        return bench.published.get().isOfAnother(ip.high(), ip.low(), bench.now, () -> capturedNanos / 1_000_000);
     }
 
     private static IpAddress firstFor(String node) {

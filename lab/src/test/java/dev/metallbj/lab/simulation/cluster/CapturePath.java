@@ -27,7 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Replaces libpcap: it applies the kernel filters of {@code ArpFilter} and {@code NdpFilter}, and passes frames to the
+ * Replaces libpcap: it applies the kernel filters of {@code KernelFilter}, and passes frames to the
  * production {@link FrameHandler}.
  */
 final class CapturePath implements OpenLinks {

@@ -2,10 +2,12 @@ package dev.metallbj.lab.simulation.network;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.lab.probe.ArpPacket;
+import dev.metallbj.lab.probe.Ndp;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.packet.NdpPacket;
+import dev.metallbj.speaker.layer2.packet.NdpValidator;
+import dev.metallbj.speaker.layer2.packet.Verdict;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,7 +48,9 @@ public record Frame(
 
     /** @throws IllegalArgumentException if the frame is malformed */
     static Frame decode(byte[] bytes) {
-        if (ArpPacket.decode(bytes, bytes.length) instanceof ArpPacket.Decoded.Valid(ArpPacket arp)) {
+        Optional<ArpPacket> decoded = ArpPacket.of(bytes);
+        if (decoded.isPresent()) {
+            ArpPacket arp = decoded.get();
             Kind kind = arp.senderIp().equals(arp.targetIp())
                     ? Kind.ANNOUNCEMENT
                     : arp.operation() == ArpView.REQUEST ? Kind.REQUEST : Kind.REPLY;
@@ -60,27 +64,28 @@ public record Frame(
                     arp.targetIp(),
                     true);
         }
-        if (!(NdpPacket.decode(bytes, bytes.length) instanceof NdpPacket.Decoded.Valid(NdpPacket ndp))) {
+        if (NdpValidator.validate(bytes, bytes.length) != Verdict.VALID) {
             throw new IllegalArgumentException("malformed frame: " + Arrays.toString(bytes));
         }
-        if (ndp.message() instanceof NdpPacket.Message.Advertisement flags) {
+        Ndp ndp = Ndp.of(bytes).orElseThrow();
+        if (ndp.type() == Ndp.ADVERTISEMENT) {
             return new Frame(
                     bytes,
                     ndp.destination(),
                     ndp.source(),
-                    flags.solicited() ? Kind.REPLY : Kind.ANNOUNCEMENT,
+                    ndp.solicited() ? Kind.REPLY : Kind.ANNOUNCEMENT,
                     Optional.of(ndp.target()),
-                    ndp.targetLinkLayer().orElse(ndp.source()),
+                    ndp.linkLayerAddress().orElse(ndp.source()),
                     ndp.target(),
-                    flags.override());
+                    (ndp.flags() & Ndp.OVERRIDE) != 0);
         }
         return new Frame(
                 bytes,
                 ndp.destination(),
                 ndp.source(),
                 Kind.REQUEST,
-                unless(UNSPECIFIED_V6, ndp.ipSource()),
-                ndp.sourceLinkLayer().orElse(ndp.source()),
+                unless(UNSPECIFIED_V6, ndp.sourceIp()),
+                ndp.linkLayerAddress().orElse(ndp.source()),
                 ndp.target(),
                 true);
     }
@@ -113,15 +118,15 @@ public record Frame(
                     .encode();
         }
         IpAddress group = new IpAddress(ALL_NODES.high(), 0x1_ff00_0000L | (target.low() & GROUP_BITS));
-        return new NdpPacket(
+        return new Ndp(
                         cached.orElse(solicitedNodeMac(target)),
                         from.mac(),
                         from.linkLocal(),
                         cached.isPresent() ? target : group,
-                        new NdpPacket.Message.Solicitation(),
+                        Ndp.SOLICITATION,
+                        0,
                         target,
-                        Optional.of(from.mac()),
-                        Optional.empty())
+                        Optional.of(from.mac()))
                 .encode();
     }
 
@@ -140,14 +145,14 @@ public record Frame(
         }
         // Linux omits the link-layer address and the Override flag when the solicitation was unicast.
         boolean multicast = destination.isGroup();
-        return new NdpPacket(
+        return new Ndp(
                         senderIp.isPresent() ? senderMac : ALL_NODES_MAC,
                         from.mac(),
                         target,
                         senderIp.orElse(ALL_NODES),
-                        new NdpPacket.Message.Advertisement(true, senderIp.isPresent(), multicast),
+                        Ndp.ADVERTISEMENT,
+                        Ndp.ROUTER | (senderIp.isPresent() ? Ndp.SOLICITED : 0) | (multicast ? Ndp.OVERRIDE : 0),
                         target,
-                        Optional.empty(),
                         multicast ? Optional.of(from.mac()) : Optional.empty())
                 .encode();
     }

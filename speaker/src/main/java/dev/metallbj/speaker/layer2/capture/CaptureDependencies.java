@@ -1,15 +1,17 @@
 package dev.metallbj.speaker.layer2.capture;
 
 import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * A capture's dependencies.
  *
  * @param published supplies the latest announcements. It is called for each frame, so it must be one volatile read
- * @param claims receives other hosts' claims
+ * @param claims queues another host's claim, and returns false if the queue is full; must not block
  * @param metrics counts dropped frames
  * @param onFailure called on the capture's thread if it ends unexpectedly; must not block
  * @param nanoTime the monotonic clock of the published snapshot
@@ -19,7 +21,7 @@ import java.util.function.Supplier;
  */
 public record CaptureDependencies(
         Supplier<Announcements> published,
-        ClaimSink claims,
+        Predicate<Claim> claims,
         CaptureMetrics metrics,
         Runnable onFailure,
         LongSupplier nanoTime,

@@ -43,7 +43,7 @@ public final class CaptureMetrics {
                 "Number of captured frames that the speaker did not reply to, by reason",
                 "reason");
         for (Verdict verdict : Verdict.values()) {
-            if (verdict != Verdict.ANSWER) {
+            if (verdict != Verdict.ANSWER && verdict != Verdict.VALID) {
                 unanswered.put(verdict, family.series(verdict.name().toLowerCase(Locale.ROOT)));
             }
         }
@@ -62,14 +62,9 @@ public final class CaptureMetrics {
         ndpAnswers = answers.series("ndp");
     }
 
-    /** @param nanos the time from receiving the frame until the reply was sent */
-    void answeredArp(long nanos) {
-        arpAnswers.observe(nanos);
-    }
-
-    /** As {@link #answeredArp}, for neighbour discovery. */
-    void answeredNdp(long nanos) {
-        ndpAnswers.observe(nanos);
+    /** Records the time from receiving a request until its reply was sent. */
+    void replied(Protocol protocol, long nanos) {
+        (protocol == Protocol.ARP ? arpAnswers : ndpAnswers).observe(nanos);
     }
 
     /** @param verdict any value except {@link Verdict#ANSWER} */

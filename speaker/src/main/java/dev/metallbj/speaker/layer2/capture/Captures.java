@@ -6,7 +6,6 @@ import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.Links;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,6 +13,8 @@ import java.util.List;
  * Owned by the announcer's loop thread.
  */
 public final class Captures implements OpenLinks {
+    private static final String LIBRARY_PATH_PROPERTY = "jna.platform.library.path";
+
     private final ProtocolCaptures arp;
     private final ProtocolCaptures ndp;
     private final SolicitedNodeGroups groups = new SolicitedNodeGroups();
@@ -21,7 +22,7 @@ public final class Captures implements OpenLinks {
     private long lastFollow;
 
     public Captures(CaptureDependencies wiring) {
-        LibraryPath.name();
+        setLibraryPath();
         MissingCapabilityLogger capability = new MissingCapabilityLogger();
         arp = new ProtocolCaptures(Protocol.ARP, wiring, capability);
         ndp = new ProtocolCaptures(Protocol.NDP, wiring, capability);
@@ -73,12 +74,21 @@ public final class Captures implements OpenLinks {
     }
 
     private static List<Cidr> of(IpFamily family, List<Cidr> blocks) {
-        List<Cidr> chosen = new ArrayList<>(blocks.size());
-        for (Cidr block : blocks) {
-            if (block.base().family() == family) {
-                chosen.add(block);
-            }
-        }
-        return chosen;
+        return blocks.stream().filter(block -> block.base().family() == family).toList();
+    }
+
+    /**
+     * Tells JNA where to search for libpcap, unless the path is already set. By default JNA runs ldconfig, which costs
+     * a process at each start and a thread that lingers for a minute.
+     */
+    private static void setLibraryPath() {
+        String architecture = System.getProperty("os.arch", "");
+        String multiarch = switch (architecture) {
+            case "amd64" -> "x86_64-linux-gnu";
+            case "arm" -> "arm-linux-gnueabihf";
+            default -> architecture + "-linux-gnu";
+        };
+        String directories = "/usr/lib/" + multiarch + ":/lib/" + multiarch + ":/usr/lib64:/lib64:/usr/lib:/lib";
+        System.getProperties().putIfAbsent(LIBRARY_PATH_PROPERTY, directories);
     }
 }

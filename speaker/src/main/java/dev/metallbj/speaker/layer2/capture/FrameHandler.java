@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.capture;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.packet.NdpView;
 import dev.metallbj.speaker.layer2.packet.Responder;
 import dev.metallbj.speaker.layer2.packet.Verdict;
@@ -87,36 +88,24 @@ public final class FrameHandler {
 
     private void answer(byte[] frame, Announcements announced, LongSupplier capturedMillis, long begun) {
         boolean isArp = EthernetFrame.etherType(frame) == EthernetFrame.TYPE_ARP;
-        AddressCounters counters = isArp
-                ? announced.counters(ArpView.targetIp(frame))
-                : announced.counters(NdpView.targetHigh(frame), NdpView.targetLow(frame));
+        long high = isArp ? 0 : NdpView.targetHigh(frame);
+        long low = isArp ? IpMap.lowOfIpv4(ArpView.targetIp(frame)) : NdpView.targetLow(frame);
+        AddressCounters counters = announced.counters(high, low);
         counters.requests().increment();
         long now = wiring.nanoTime().getAsLong();
         if (wiring.stops().anySince(announced.turnNanos(), now)
                 || announced.asksForFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
             wiring.metrics().fenced();
-        } else if (isOfAnother(frame, isArp, announced, now, capturedMillis)) {
+        } else if (announced.isOfAnother(high, low, now, capturedMillis)) {
             wiring.metrics().otherOwner();
         } else if (now - wiring.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !spare.take(now)) {
             wiring.metrics().shed();
         } else if (sender.send(reply, reply.length)) {
             counters.responses().increment();
-            measured(isArp, wiring.nanoTime().getAsLong() - begun);
-        }
-    }
-
-    private static boolean isOfAnother(
-            byte[] frame, boolean isArp, Announcements announced, long now, LongSupplier capturedMillis) {
-        return isArp
-                ? announced.isOfAnother(ArpView.targetIp(frame), now, capturedMillis)
-                : announced.isOfAnother(NdpView.targetHigh(frame), NdpView.targetLow(frame), now, capturedMillis);
-    }
-
-    private void measured(boolean isArp, long nanos) {
-        if (isArp) {
-            wiring.metrics().answeredArp(nanos);
-        } else {
-            wiring.metrics().answeredNdp(nanos);
+            wiring.metrics()
+                    .replied(
+                            isArp ? Protocol.ARP : Protocol.NDP,
+                            wiring.nanoTime().getAsLong() - begun);
         }
     }
 
@@ -124,7 +113,7 @@ public final class FrameHandler {
         if (claim.form().isGratuitous()) {
             announced.claimed(claim.ip(), wiring.nanoTime().getAsLong());
         }
-        if (!wiring.claims().offer(claim)) {
+        if (!wiring.claims().test(claim)) {
             wiring.metrics().claimDropped();
         }
     }

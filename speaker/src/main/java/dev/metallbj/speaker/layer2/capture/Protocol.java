@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2.capture;
 
 import dev.metallbj.config.Cidr;
-import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.layer2.packet.ArpResponder;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.NdpResponder;
@@ -12,21 +11,14 @@ import java.util.List;
 /** The two captured protocols and their differences. */
 enum Protocol {
     /** IPv4 (RFC 826). It ends at byte 42. */
-    ARP(IpFamily.IPV4, 64),
+    ARP(64),
     /** IPv6 (RFC 4861). With one option it ends at byte 86; there may be more. */
-    NDP(IpFamily.IPV6, 128);
+    NDP(128);
 
-    private final IpFamily family;
     private final int snapLength;
 
-    Protocol(IpFamily family, int snapLength) {
-        this.family = family;
+    Protocol(int snapLength) {
         this.snapLength = snapLength;
-    }
-
-    /** Returns the IP family that the protocol resolves. */
-    IpFamily family() {
-        return family;
     }
 
     /** Returns the capture length in bytes. The shorter it is, the more frames the ring buffer holds during a stall. */
@@ -42,8 +34,8 @@ enum Protocol {
     /** Returns the kernel filter in pcap-filter(7) syntax. Pure. */
     String filter(List<Cidr> blocks) {
         return switch (this) {
-            case ARP -> ArpFilter.expression(CoveringPrefixes.of(blocks, ArpFilter.MAX_PREFIXES));
-            case NDP -> NdpFilter.expression(CoveringPrefixes.of(blocks, NdpFilter.MAX_PREFIXES));
+            case ARP -> KernelFilter.arp(CoveringPrefixes.of(blocks, KernelFilter.MAX_PREFIXES));
+            case NDP -> KernelFilter.ndp(CoveringPrefixes.of(blocks, KernelFilter.MAX_PREFIXES));
         };
     }
 

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +72,7 @@ final class ProtocolCaptures {
         }
         filtered = List.copyOf(blocks);
         filter = protocol.filter(blocks);
-        for (Slot slot : slots.values()) {
-            applyFilter(slot);
-        }
+        slots.values().forEach(this::applyFilter);
     }
 
     /** As {@link OpenLinks#follow}, for these interfaces. */
@@ -118,24 +116,14 @@ final class ProtocolCaptures {
     }
 
     void close() {
-        for (Slot slot : slots.values()) {
-            close(slot);
-        }
+        slots.values().forEach(ProtocolCaptures::close);
         slots.clear();
     }
 
     private void closeUnwanted(List<Link> wanted) {
-        Set<Integer> indexes = new HashSet<>();
-        for (Link link : wanted) {
-            indexes.add(link.index());
-        }
-        for (Iterator<Map.Entry<Integer, Slot>> i = slots.entrySet().iterator(); i.hasNext(); ) {
-            Map.Entry<Integer, Slot> entry = i.next();
-            if (!indexes.contains(entry.getKey())) {
-                close(entry.getValue());
-                i.remove();
-            }
-        }
+        Set<Integer> unwanted = new HashSet<>(slots.keySet());
+        wanted.forEach(link -> unwanted.remove(link.index()));
+        unwanted.forEach(index -> close(Objects.requireNonNull(slots.remove(index))));
     }
 
     private static void identify(Slot slot, Link link) {

@@ -23,13 +23,14 @@ public final class ArpResponder implements Responder {
 
     @Override
     public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
-        ArpFormat format = ArpFormat.of(frame, length);
-        if (format != ArpFormat.VALID) {
-            return Verdict.ofUnreadable(format);
+        Verdict format = ArpView.validate(frame, length);
+        if (format != Verdict.VALID) {
+            return format;
         }
         Verdict verdict = judge(frame, announced);
         if (verdict == Verdict.ANSWER) {
-            ArpWriter.reply(reply, frame, announced.mac(ArpView.targetIp(frame), interfaceName, mac));
+            ArpWriter.reply(
+                    reply, frame, announced.mac(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName, mac));
             EthernetFrame.writeSource(reply, mac);
         }
         return verdict;
@@ -38,14 +39,16 @@ public final class ArpResponder implements Responder {
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
         // A frame that another host sends on behalf of this interface is a claim too.
-        if (ArpFormat.of(frame, length) != ArpFormat.VALID || EthernetFrame.source(frame) == mac) {
+        if (ArpView.validate(frame, length) != Verdict.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
         int operation = ArpView.operation(frame);
         int sender = ArpView.senderIp(frame);
         return (operation == ArpView.REQUEST || operation == ArpView.REPLY)
                 && sender != 0
-                && (announced.watches(sender) || ArpView.isGratuitous(frame) || isProbeReply(frame));
+                && (announced.watches(0, IpMap.lowOfIpv4(sender))
+                        || ArpView.isGratuitous(frame)
+                        || isProbeReply(frame));
     }
 
     private static boolean isProbeReply(byte[] frame) {
@@ -77,7 +80,7 @@ public final class ArpResponder implements Responder {
                 && ArpView.targetIp(frame) == LivenessProbe.TARGET.v4Bits()) {
             return Verdict.ANSWER;
         }
-        Presence presence = announced.presence(ArpView.targetIp(frame), interfaceName);
+        Presence presence = announced.presence(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName);
         return switch (presence) {
             case HERE -> Verdict.ANSWER;
             case ELSEWHERE -> Verdict.OTHER_INTERFACE;

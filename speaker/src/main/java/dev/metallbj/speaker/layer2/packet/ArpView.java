@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.packet;
 /**
  * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
  *
- * <p>The frame must be {@link ArpFormat#VALID} according to {@link ArpFormat#of}. Any other frame gives meaningless
+ * <p>The frame must be {@link Verdict#VALID} according to {@link ArpView#validate}. Any other frame gives meaningless
  * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
  */
 public final class ArpView {
@@ -30,6 +30,39 @@ public final class ArpView {
 
     private ArpView() {}
 
+    /**
+     * Validates a frame (behaviour 12). Never throws and does not allocate.
+     *
+     * @param frame starts with the Ethernet header
+     * @param length the number of captured bytes; limited to the array's length
+     */
+    public static Verdict validate(byte[] frame, int length) {
+        int present = Math.min(length, frame.length);
+        if (present < EthernetFrame.HEADER_LENGTH) {
+            return Verdict.TRUNCATED;
+        }
+        if (EthernetFrame.isTagged(frame)) {
+            return Verdict.VLAN_TAGGED;
+        }
+        int type = EthernetFrame.etherType(frame);
+        if (type != EthernetFrame.TYPE_ARP) {
+            return Verdict.NOT_ARP;
+        }
+        if (present < OPERATION) {
+            return Verdict.TRUNCATED;
+        }
+        if (NetworkOrder.readU16(frame, HARDWARE_TYPE) != HARDWARE_ETHERNET) {
+            return Verdict.WRONG_HARDWARE_TYPE;
+        }
+        if (NetworkOrder.readU16(frame, PROTOCOL_TYPE) != PROTOCOL_IPV4) {
+            return Verdict.WRONG_PROTOCOL_TYPE;
+        }
+        if (NetworkOrder.readU16(frame, ADDRESS_LENGTHS) != LENGTHS_6_AND_4) {
+            return Verdict.WRONG_ADDRESS_LENGTH;
+        }
+        return present < END ? Verdict.TRUNCATED : Verdict.VALID;
+    }
+
     /** Returns the operation code, 0 to 65535: {@link #REQUEST}, {@link #REPLY}, or another one from RFC 5494. */
     public static int operation(byte[] frame) {
         return NetworkOrder.readU16(frame, OPERATION);
@@ -43,11 +76,6 @@ public final class ArpView {
     /** The four bytes of the sender protocol address in network order; 0 in a probe (RFC 5227 section 2.1.1). */
     public static int senderIp(byte[] frame) {
         return NetworkOrder.readU32(frame, SENDER_IP);
-    }
-
-    /** The 48 bits of the target hardware address, which is ignored in a request. */
-    public static long targetMac(byte[] frame) {
-        return NetworkOrder.readU48(frame, TARGET_MAC);
     }
 
     /** The four bytes of the target protocol address in network order. */

@@ -63,14 +63,14 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
      * @param interfaceName the interface on which the frame was captured
      */
     public static Optional<Claim> read(byte[] frame, int length, String interfaceName) {
-        if (ArpFormat.of(frame, length) == ArpFormat.VALID) {
+        if (ArpView.validate(frame, length) == Verdict.VALID) {
             return readArp(frame, interfaceName);
         }
-        return NdpFormat.of(frame, length) == NdpFormat.VALID ? readNdp(frame, interfaceName) : Optional.empty();
+        return NdpValidator.validate(frame, length) == Verdict.VALID ? readNdp(frame, interfaceName) : Optional.empty();
     }
 
     /**
-     * Returns whether a frame that is {@link ArpFormat#VALID} or {@link NdpFormat#VALID} is a
+     * Returns whether a frame that is valid ARP or NDP is a
      * {@link Form#PASSAGE_TEST}. Does not allocate.
      */
     private static boolean isPassageTest(byte[] frame) {

@@ -4,7 +4,7 @@ package dev.metallbj.speaker.layer2.packet;
  * Reads and writes the Ethernet II header at index 0 of a byte array: six bytes of destination, six bytes of source and
  * two bytes of EtherType.
  *
- * <p>The readers need {@link #HEADER_LENGTH} bytes, which {@link ArpFormat#of} checks, and otherwise throw
+ * <p>The readers need {@link #HEADER_LENGTH} bytes, which {@link ArpView#validate} checks, and otherwise throw
  * {@link ArrayIndexOutOfBoundsException}. None of them allocates.
  */
 public final class EthernetFrame {

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
 
     private static final long GROUP_BIT = 1L << 40;
     private static final int TEXT_LENGTH = 17;
+    private static final HexFormat FORMAT = HexFormat.ofDelimiter(":");
 
     /** @throws IllegalArgumentException if a bit above the 48th is set */
     public MacAddress {
@@ -34,25 +36,11 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
 
     /** Parses six colon-separated pairs of hexadecimal digits, ignoring case. Returns empty for any other input. */
     public static Optional<MacAddress> tryParse(String text) {
-        if (text.length() != TEXT_LENGTH) {
+        try {
+            return text.length() == TEXT_LENGTH ? Optional.of(ofBytes(FORMAT.parseHex(text), 0)) : Optional.empty();
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-        long bits = 0;
-        for (int i = 0; i < TEXT_LENGTH; i++) {
-            char c = text.charAt(i);
-            if (i % 3 == 2) {
-                if (c != ':') {
-                    return Optional.empty();
-                }
-                continue;
-            }
-            int digit = c < 128 ? Character.digit(c, 16) : -1;
-            if (digit < 0) {
-                return Optional.empty();
-            }
-            bits = bits << 4 | digit;
-        }
-        return Optional.of(new MacAddress(bits));
     }
 
     /**
@@ -89,13 +77,8 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
     /** Returns six colon-separated pairs of lowercase hexadecimal digits. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(TEXT_LENGTH);
-        for (int shift = 44; shift >= 0; shift -= 4) {
-            text.append(Character.forDigit((int) (bits >>> shift) & 0xf, 16));
-            if (shift % 8 == 0 && shift > 0) {
-                text.append(':');
-            }
-        }
-        return text.toString();
+        byte[] bytes = new byte[LENGTH];
+        writeTo(bytes, 0);
+        return FORMAT.formatHex(bytes);
     }
 }

@@ -34,9 +34,9 @@ public final class NdpResponder implements Responder {
 
     @Override
     public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
-        NdpFormat format = NdpFormat.of(frame, length);
-        if (format != NdpFormat.VALID) {
-            return Verdict.ofUnreadable(format);
+        Verdict format = NdpValidator.validate(frame, length);
+        if (format != Verdict.VALID) {
+            return format;
         }
         Verdict verdict = judge(frame, announced);
         if (verdict == Verdict.ANSWER) {
@@ -50,11 +50,12 @@ public final class NdpResponder implements Responder {
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
         // A frame that another host sends on behalf of this interface is a claim too.
-        if (NdpFormat.of(frame, length) != NdpFormat.VALID || EthernetFrame.source(frame) == mac) {
+        if (NdpValidator.validate(frame, length) != Verdict.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
         return NdpView.type(frame) == NdpView.ADVERTISEMENT
                 || NdpView.isFromNobody(frame)
+                        && !hasIpv4Target(frame)
                         && announced.watches(NdpView.targetHigh(frame), NdpView.targetLow(frame));
     }
 
@@ -72,6 +73,9 @@ public final class NdpResponder implements Responder {
         }
         if (!isForUs(frame)) {
             return Verdict.OTHER_DESTINATION;
+        }
+        if (hasIpv4Target(frame)) {
+            return Verdict.NOT_ANNOUNCED;
         }
         Presence presence = announced.presence(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName);
         return switch (presence) {
@@ -92,6 +96,12 @@ public final class NdpResponder implements Responder {
         long said = NdpView.linkLayerAddress(frame);
         boolean mayLeaveItOut = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;
         return said == NdpView.NONE && mayLeaveItOut ? EthernetFrame.source(frame) : said;
+    }
+
+    /** An IPv4-mapped target (::ffff:0:0/96) has the same key as an IPv4 address, for which only ARP may reply. */
+    private static boolean hasIpv4Target(byte[] frame) {
+        long low = NdpView.targetLow(frame);
+        return NdpView.targetHigh(frame) == 0 && low == IpMap.lowOfIpv4((int) low);
     }
 
     private boolean isOwn(byte[] frame) {

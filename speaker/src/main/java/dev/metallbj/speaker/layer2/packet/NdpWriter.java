@@ -36,7 +36,7 @@ public final class NdpWriter {
      * <p>As in MetalLB, a unicast reply has no Override flag: the sender either has no cache entry or is confirming
      * one. A reply to duplicate address detection has the flag, because all hosts should use this node.
      *
-     * @param solicitation a {@link NdpFormat#VALID} solicitation, in another array than {@code out}
+     * @param solicitation a {@link Verdict#VALID} solicitation, in another array than {@code out}
      * @param asker the sender's MAC address; ignored if the source is the unspecified address
      * @param sourceHigh the upper half of the interface's link-local address, which is the reply's source
      * @param mac the interface's MAC address

@@ -1,36 +1,44 @@
 package dev.metallbj.speaker.layer2.packet;
 
-/** The outcome of {@link Responder#respond}: a reply, or the reason for not replying. Each has its own counter. */
+/**
+ * The result of validating or handling a captured frame: a reply, or the reason for not replying. The name of each
+ * reason is a label value of {@code metallb_layer2_frames_dropped}.
+ */
 public enum Verdict {
     /** A request for an announced IP. The reply is in the buffer. */
     ANSWER,
-    /** {@link ArpFormat#TRUNCATED}. */
+    /** The frame is well-formed. This is a result of validation only, which a responder never returns. */
+    VALID,
+    /** The frame or its payload length ends before the last field, or the frame exceeds the capture length. */
     TRUNCATED,
-    /** {@link ArpFormat#VLAN_TAGGED}. */
+    /** Carries an IEEE 802.1Q or 802.1ad tag, so it belongs to another interface. */
     VLAN_TAGGED,
-    /** {@link ArpFormat#NOT_ARP}. */
+    /** The EtherType is not that of ARP. */
     NOT_ARP,
-    /** {@link ArpFormat#WRONG_HARDWARE_TYPE}. */
+    /** The hardware type is not 1 (Ethernet). */
     WRONG_HARDWARE_TYPE,
-    /** {@link ArpFormat#WRONG_PROTOCOL_TYPE}. */
+    /** The protocol type is not 0x0800 (IPv4). */
     WRONG_PROTOCOL_TYPE,
-    /** {@link ArpFormat#WRONG_ADDRESS_LENGTH}. */
+    /** The hardware addresses do not have 6 bytes, or the protocol addresses not 4. */
     WRONG_ADDRESS_LENGTH,
-    /** {@link NdpFormat#NOT_NDP}. */
+    /** Another EtherType, IPv6 protocol or ICMPv6 type, or a message behind an extension header. */
     NOT_NDP,
-    /** {@link NdpFormat#WRONG_HOP_LIMIT}. */
+    /** The hop limit is not 255, so a router has forwarded the packet from another link. */
     WRONG_HOP_LIMIT,
-    /** {@link NdpFormat#WRONG_CHECKSUM}. */
+    /** The ICMPv6 checksum is wrong. */
     WRONG_CHECKSUM,
-    /** {@link NdpFormat#WRONG_CODE}. */
+    /** The ICMPv6 code is not 0. */
     WRONG_CODE,
-    /** {@link NdpFormat#MULTICAST_TARGET}. */
+    /** The target is a multicast address. */
     MULTICAST_TARGET,
-    /** {@link NdpFormat#BROKEN_OPTION}. */
+    /** An option has length 0 or extends past the end, or a link-layer address is not an Ethernet address. */
     BROKEN_OPTION,
-    /** {@link NdpFormat#WRONG_SOURCE}. */
+    /**
+     * The source is a multicast address. Or it is ::, which is valid only in a solicitation to a solicited-node group
+     * without a source link-layer address.
+     */
     WRONG_SOURCE,
-    /** {@link NdpFormat#SOLICITED_BUT_MULTICAST}. */
+    /** A multicast advertisement has the Solicited flag. */
     SOLICITED_BUT_MULTICAST,
     /** Sent by this interface and returned by a network loop. */
     OWN_FRAME,
@@ -47,54 +55,5 @@ public enum Verdict {
     /** For an address that this speaker does not announce. */
     NOT_ANNOUNCED,
     /** For an address that this speaker announces on other interfaces only. */
-    OTHER_INTERFACE;
-
-    /** Returns whether the frame is malformed, which does not happen on a healthy network. */
-    public boolean isMalformed() {
-        return switch (this) {
-            case TRUNCATED,
-                    VLAN_TAGGED,
-                    NOT_ARP,
-                    WRONG_HARDWARE_TYPE,
-                    WRONG_PROTOCOL_TYPE,
-                    WRONG_ADDRESS_LENGTH,
-                    NOT_NDP,
-                    WRONG_HOP_LIMIT,
-                    WRONG_CHECKSUM,
-                    WRONG_CODE,
-                    MULTICAST_TARGET,
-                    BROKEN_OPTION,
-                    WRONG_SOURCE,
-                    SOLICITED_BUT_MULTICAST -> true;
-            default -> false;
-        };
-    }
-
-    static Verdict ofUnreadable(ArpFormat format) {
-        return switch (format) {
-            case TRUNCATED -> TRUNCATED;
-            case VLAN_TAGGED -> VLAN_TAGGED;
-            case NOT_ARP -> NOT_ARP;
-            case WRONG_HARDWARE_TYPE -> WRONG_HARDWARE_TYPE;
-            case WRONG_PROTOCOL_TYPE -> WRONG_PROTOCOL_TYPE;
-            case WRONG_ADDRESS_LENGTH -> WRONG_ADDRESS_LENGTH;
-            case VALID -> throw new IllegalArgumentException("a valid frame is not unreadable");
-        };
-    }
-
-    static Verdict ofUnreadable(NdpFormat format) {
-        return switch (format) {
-            case TRUNCATED -> TRUNCATED;
-            case VLAN_TAGGED -> VLAN_TAGGED;
-            case NOT_NDP -> NOT_NDP;
-            case WRONG_HOP_LIMIT -> WRONG_HOP_LIMIT;
-            case WRONG_CHECKSUM -> WRONG_CHECKSUM;
-            case WRONG_CODE -> WRONG_CODE;
-            case MULTICAST_TARGET -> MULTICAST_TARGET;
-            case BROKEN_OPTION -> BROKEN_OPTION;
-            case WRONG_SOURCE -> WRONG_SOURCE;
-            case SOLICITED_BUT_MULTICAST -> SOLICITED_BUT_MULTICAST;
-            case VALID -> throw new IllegalArgumentException("a valid frame is not unreadable");
-        };
-    }
+    OTHER_INTERFACE
 }

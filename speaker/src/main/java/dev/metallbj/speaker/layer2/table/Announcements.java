@@ -7,8 +7,7 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
-import dev.metallbj.speaker.layer2.packet.Ipv4Map;
-import dev.metallbj.speaker.layer2.packet.Ipv6Map;
+import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,16 +19,12 @@ public final class Announcements implements AnnouncedAddresses {
     // Returned instead of null for an IP that is not announced. Its counters are unregistered and never scraped.
     private static final Announcement NOT_ANNOUNCED = notAnnounced();
 
-    private static final Ipv6Map<Announcement> NO_IPV6 = new Ipv6Map<>(Map.of());
-
-    private final Ipv4Map<Announcement> byIp;
-    private final Ipv6Map<Announcement> byIpv6;
+    private final IpMap<Announcement> byIp;
 
     private final Validity validity;
 
-    private Announcements(Ipv4Map<Announcement> byIp, Ipv6Map<Announcement> byIpv6, Validity validity) {
+    private Announcements(IpMap<Announcement> byIp, Validity validity) {
         this.byIp = byIp;
-        this.byIpv6 = byIpv6;
         this.validity = validity;
     }
 
@@ -55,7 +50,7 @@ public final class Announcements implements AnnouncedAddresses {
      * @param turnNanos as in {@link #turnNanos}
      */
     public static Announcements none(long turnNanos) {
-        return new Announcements(new Ipv4Map<>(Map.of()), NO_IPV6, Validity.at(turnNanos));
+        return new Announcements(new IpMap<>(Map.of()), Validity.at(turnNanos));
     }
 
     /**
@@ -70,20 +65,16 @@ public final class Announcements implements AnnouncedAddresses {
 
     /** Returns a snapshot of the announcements, which must have distinct IPs. */
     public static Announcements of(Collection<Announcement> announced, Validity validity) {
-        Map<Integer, Announcement> v4 = HashMap.newHashMap(announced.size());
-        Map<IpAddress, Announcement> v6 = new HashMap<>();
+        Map<IpAddress, Announcement> byIp = HashMap.newHashMap(announced.size());
         for (Announcement one : announced) {
-            switch (one.ip().family()) {
-                case IPV4 -> v4.put(one.ip().v4Bits(), one);
-                case IPV6 -> v6.put(one.ip(), one);
-            }
+            byIp.put(one.ip(), one);
         }
-        return new Announcements(new Ipv4Map<>(v4), v6.isEmpty() ? NO_IPV6 : new Ipv6Map<>(v6), validity);
+        return new Announcements(new IpMap<>(byIp), validity);
     }
 
     /** Returns a snapshot with the same content and a later validity. */
     public Announcements with(Validity later) {
-        return new Announcements(byIp, byIpv6, later);
+        return new Announcements(byIp, later);
     }
 
     /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */
@@ -103,27 +94,17 @@ public final class Announcements implements AnnouncedAddresses {
 
     /** Returns the number of announced IPs. */
     public int size() {
-        return byIp.size() + byIpv6.size();
-    }
-
-    @Override
-    public Presence presence(int ip, String interfaceName) {
-        return presence(byIp.getOrDefault(ip, NOT_ANNOUNCED), interfaceName);
+        return byIp.size();
     }
 
     @Override
     public Presence presence(long high, long low, String interfaceName) {
-        return presence(byIpv6.getOrDefault(high, low, NOT_ANNOUNCED), interfaceName);
-    }
-
-    @Override
-    public long mac(int ip, String interfaceName, long own) {
-        return byIp.getOrDefault(ip, NOT_ANNOUNCED).mac(interfaceName, own);
+        return presence(byIp.getOrDefault(high, low, NOT_ANNOUNCED), interfaceName);
     }
 
     @Override
     public long mac(long high, long low, String interfaceName, long own) {
-        return byIpv6.getOrDefault(high, low, NOT_ANNOUNCED).mac(interfaceName, own);
+        return byIp.getOrDefault(high, low, NOT_ANNOUNCED).mac(interfaceName, own);
     }
 
     /** Returns the MAC address to reply with, for an IP of either family. */
@@ -146,28 +127,18 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     @Override
-    public boolean watches(int ip) {
-        return byIp.contains(ip);
-    }
-
-    @Override
     public boolean watches(long high, long low) {
-        return byIpv6.contains(high, low);
+        return byIp.contains(high, low);
     }
 
     /** Returns whether claims matter for an IP of either family. */
     public boolean watches(IpAddress ip) {
-        return ip.isV4() ? watches(ip.v4Bits()) : watches(ip.high(), ip.low());
+        return watches(ip.high(), ip.low());
     }
 
-    /** Returns the counters of an IPv4 address. They are unregistered if it is not announced. */
-    public AddressCounters counters(int ip) {
-        return byIp.getOrDefault(ip, NOT_ANNOUNCED).counters();
-    }
-
-    /** Returns the counters of an IPv6 address. They are unregistered if it is not announced. */
+    /** Returns the counters of an IP. They are unregistered if it is not announced. */
     public AddressCounters counters(long high, long low) {
-        return byIpv6.getOrDefault(high, low, NOT_ANNOUNCED).counters();
+        return byIp.getOrDefault(high, low, NOT_ANNOUNCED).counters();
     }
 
     /** Returns the counters of an IP of either family. They are unregistered if it is not announced. */
@@ -189,31 +160,21 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /**
-     * Returns whether another live node replies to a request for the IPv4 address: either the previous owner, at the
-     * time of capture, or the next owner, which has claimed it.
+     * Returns whether another live node replies to a request for the IP: either the previous owner, at the time of
+     * capture, or the next owner, which has claimed it.
      *
      * @param now monotonic nanoseconds
      * @param capturedMillis when the frame was captured, in epoch milliseconds
      */
-    public boolean isOfAnother(int ip, long now, LongSupplier capturedMillis) {
-        return isOfAnother(byIp.getOrDefault(ip, NOT_ANNOUNCED), now, capturedMillis);
-    }
-
-    /** Returns whether another live node replies to a solicitation for the IPv6 address. */
     public boolean isOfAnother(long high, long low, long now, LongSupplier capturedMillis) {
-        return isOfAnother(byIpv6.getOrDefault(high, low, NOT_ANNOUNCED), now, capturedMillis);
-    }
-
-    private boolean isOfAnother(Announcement found, long now, LongSupplier capturedMillis) {
+        Announcement found = byIp.getOrDefault(high, low, NOT_ANNOUNCED);
         OwnerChange change = found.ownerChange();
         return found.mayBeClaimed() && change.isClaimedAfter(validity.turnNanos)
                 || change.wasOfAnother(now, capturedMillis);
     }
 
     private Announcement find(IpAddress ip) {
-        return ip.isV4()
-                ? byIp.getOrDefault(ip.v4Bits(), NOT_ANNOUNCED)
-                : byIpv6.getOrDefault(ip.high(), ip.low(), NOT_ANNOUNCED);
+        return byIp.getOrDefault(ip.high(), ip.low(), NOT_ANNOUNCED);
     }
 
     private static Announcement notAnnounced() {

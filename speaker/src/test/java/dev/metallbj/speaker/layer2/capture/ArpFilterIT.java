@@ -86,16 +86,16 @@ class ArpFilterIT {
     @Test
     void theLongestFilterFitsIntoTheKernel() throws Exception {
         List<Cidr> prefixes = new ArrayList<>();
-        for (int i = 0; i < ArpFilter.MAX_PREFIXES; i++) {
+        for (int i = 0; i < KernelFilter.MAX_PREFIXES; i++) {
             prefixes.add(new Cidr(IpAddress.ofV4(ip("10.0.0.0") + (i << 9)), 24));
         }
-        String expression = ArpFilter.expression(prefixes);
+        String expression = KernelFilter.arp(prefixes);
         try (Compiled filter = compile(prefixes)) {
             assertTrue(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, ip("10.1.254.1"))));
             assertTrue(filter.passes(arp(ArpView.REPLY, ip("10.1.254.1"), CLIENT_IP)));
             assertFalse(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, ip("10.1.255.1"))));
         }
-        assertEquals(2 + 2 * ArpFilter.MAX_PREFIXES, expression.split(" = ").length - 1);
+        assertEquals(2 + 2 * KernelFilter.MAX_PREFIXES, expression.split(" = ").length - 1);
     }
 
     private record Compiled(BpfProgram program) implements AutoCloseable {
@@ -111,7 +111,7 @@ class ArpFilterIT {
 
     private Compiled compile(List<Cidr> prefixes) throws PcapNativeException, NotOpenException {
         return new Compiled(handle.compileFilter(
-                ArpFilter.expression(prefixes), BpfCompileMode.OPTIMIZE, PcapHandle.PCAP_NETMASK_UNKNOWN));
+                KernelFilter.arp(prefixes), BpfCompileMode.OPTIMIZE, PcapHandle.PCAP_NETMASK_UNKNOWN));
     }
 
     private static byte[] arp(int operation, int senderIp, int targetIp) {

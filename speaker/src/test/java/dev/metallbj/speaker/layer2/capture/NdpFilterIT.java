@@ -95,7 +95,7 @@ class NdpFilterIT {
             for (int i = random.nextInt(12); i >= 0; i--) {
                 blocks.add(Cidr.containing(address(random), round == 0 ? 0 : 1 + random.nextInt(128)));
             }
-            List<Cidr> prefixes = CoveringPrefixes.of(blocks, NdpFilter.MAX_PREFIXES);
+            List<Cidr> prefixes = CoveringPrefixes.of(blocks, KernelFilter.MAX_PREFIXES);
             try (Compiled filter = compile(prefixes.toArray(Cidr[]::new))) {
                 for (int i = 0; i < 200; i++) {
                     IpAddress target = address(random);
@@ -112,12 +112,12 @@ class NdpFilterIT {
     void theLongestFilterFitsIntoTheKernel() throws Exception {
         Random random = new Random(4096);
         List<Cidr> hosts = new ArrayList<>();
-        for (int i = 0; i < NdpFilter.MAX_PREFIXES; i++) {
+        for (int i = 0; i < KernelFilter.MAX_PREFIXES; i++) {
             // Nothing in common that could be compared once.
             hosts.add(new Cidr(new IpAddress(random.nextLong() | 1, random.nextLong()), 128));
         }
-        List<Cidr> prefixes = CoveringPrefixes.of(hosts, NdpFilter.MAX_PREFIXES);
-        assertEquals(NdpFilter.MAX_PREFIXES, prefixes.size());
+        List<Cidr> prefixes = CoveringPrefixes.of(hosts, KernelFilter.MAX_PREFIXES);
+        assertEquals(KernelFilter.MAX_PREFIXES, prefixes.size());
         try (Compiled filter = compile(prefixes.toArray(Cidr[]::new))) {
             for (Cidr host : hosts) {
                 assertTrue(filter.passes(solicitation(host.base().toString())));
@@ -139,7 +139,7 @@ class NdpFilterIT {
 
     private Compiled compile(Cidr... prefixes) throws PcapNativeException, NotOpenException {
         return new Compiled(handle.compileFilter(
-                NdpFilter.expression(List.of(prefixes)), BpfCompileMode.OPTIMIZE, PcapHandle.PCAP_NETMASK_UNKNOWN));
+                KernelFilter.ndp(List.of(prefixes)), BpfCompileMode.OPTIMIZE, PcapHandle.PCAP_NETMASK_UNKNOWN));
     }
 
     // Few values in each word, so that many prefixes share their beginning.

@@ -129,7 +129,7 @@ class SolicitedNodeGroupsTest {
     }
 
     private static List<Announcement> announced(String... ips) {
-        AddressCounters unseen = AnnouncementsOf.addresses(new Metrics()).counters(0);
+        AddressCounters unseen = AnnouncementsOf.addresses(new Metrics()).counters(0, 0);
         List<Announcement> announced = new ArrayList<>();
         for (String ip : ips) {
             announced.add(new Announcement(IpAddress.parse(ip), Interfaces.ALL, true, unseen));

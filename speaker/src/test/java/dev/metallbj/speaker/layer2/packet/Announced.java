@@ -18,21 +18,11 @@ final class Announced implements AnnouncedAddresses {
     private static final Set<String> NOWHERE = Set.of("-");
 
     private final Map<IpAddress, Set<String>> entries;
-    private final Ipv4Map<Set<String>> v4;
-    private final Ipv6Map<Set<String>> v6;
+    private final IpMap<Set<String>> byIp;
 
     private Announced(Map<IpAddress, Set<String>> entries) {
         this.entries = entries;
-        Map<Integer, Set<String>> byBits = new HashMap<>();
-        Map<IpAddress, Set<String>> others = new HashMap<>(entries);
-        others.keySet().removeIf(IpAddress::isV4);
-        entries.forEach((ip, names) -> {
-            if (ip.isV4()) {
-                byBits.put(ip.v4Bits(), names);
-            }
-        });
-        this.v4 = new Ipv4Map<>(byBits);
-        this.v6 = new Ipv6Map<>(others);
+        this.byIp = new IpMap<>(entries);
     }
 
     static Announced on(String ip, String... interfaceNames) {
@@ -69,13 +59,10 @@ final class Announced implements AnnouncedAddresses {
     }
 
     @Override
-    public Presence presence(int ip, String interfaceName) {
-        return v4.contains(ip) ? presence(v4.getOrDefault(ip, NOWHERE), interfaceName) : Presence.NOWHERE;
-    }
-
-    @Override
     public Presence presence(long high, long low, String interfaceName) {
-        return v6.contains(high, low) ? presence(v6.getOrDefault(high, low, NOWHERE), interfaceName) : Presence.NOWHERE;
+        return byIp.contains(high, low)
+                ? presence(byIp.getOrDefault(high, low, NOWHERE), interfaceName)
+                : Presence.NOWHERE;
     }
 
     private static Presence presence(Set<String> names, String interfaceName) {
@@ -83,12 +70,7 @@ final class Announced implements AnnouncedAddresses {
     }
 
     @Override
-    public boolean watches(int ip) {
-        return v4.contains(ip);
-    }
-
-    @Override
     public boolean watches(long high, long low) {
-        return v6.contains(high, low);
+        return byIp.contains(high, low);
     }
 }

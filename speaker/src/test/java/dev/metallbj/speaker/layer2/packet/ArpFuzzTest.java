@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -41,9 +42,10 @@ final class ArpFuzzTest {
     /** What must hold of every verdict, derived from the value that the slow decoder makes of the same bytes. */
     private void check(Verdict verdict, byte[] frame, int length) {
         switch (ArpPacket.decode(frame, length)) {
-            case ArpPacket.Decoded.Invalid(ArpFormat reason) -> {
-                assertEquals(reason.name(), verdict.name());
-                assertTrue(verdict.isMalformed());
+            case ArpPacket.Decoded.Invalid(Verdict reason) -> {
+                assertEquals(reason, verdict);
+                assertTrue(EnumSet.range(Verdict.TRUNCATED, Verdict.SOLICITED_BUT_MULTICAST)
+                        .contains(verdict));
                 assertTrue(Claim.read(frame, length, "eth0").isEmpty());
             }
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> {

@@ -73,13 +73,13 @@ final class ArpPacketTest {
 
     @Test
     void namesWhatIsWrong() {
-        assertEquals(ArpFormat.NOT_ARP, reason(QUESTION.replace("0806 0001", "0800 0001")));
-        assertEquals(ArpFormat.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "81000005 0806 0001")));
-        assertEquals(ArpFormat.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "88a80005 81000006 0806 0001")));
-        assertEquals(ArpFormat.WRONG_HARDWARE_TYPE, reason(QUESTION.replace("0806 0001", "0806 0006")));
-        assertEquals(ArpFormat.WRONG_PROTOCOL_TYPE, reason(QUESTION.replace("0001 0800 06", "0001 86dd 06")));
-        assertEquals(ArpFormat.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "08 04 0001")));
-        assertEquals(ArpFormat.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "06 10 0001")));
+        assertEquals(Verdict.NOT_ARP, reason(QUESTION.replace("0806 0001", "0800 0001")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "81000005 0806 0001")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "88a80005 81000006 0806 0001")));
+        assertEquals(Verdict.WRONG_HARDWARE_TYPE, reason(QUESTION.replace("0806 0001", "0806 0006")));
+        assertEquals(Verdict.WRONG_PROTOCOL_TYPE, reason(QUESTION.replace("0001 0800 06", "0001 86dd 06")));
+        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "08 04 0001")));
+        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "06 10 0001")));
     }
 
     @Test
@@ -87,11 +87,11 @@ final class ArpPacketTest {
         byte[] frame = bytes(QUESTION);
         int shortest = EthernetFrame.HEADER_LENGTH + 28;
         for (int length = 0; length < shortest; length++) {
-            assertEquals(ArpFormat.TRUNCATED, ArpFormat.of(frame, length), "captured " + length);
-            assertEquals(ArpFormat.TRUNCATED, ArpFormat.of(Arrays.copyOf(frame, length), 60), "array of " + length);
+            assertEquals(Verdict.TRUNCATED, ArpView.validate(frame, length), "captured " + length);
+            assertEquals(Verdict.TRUNCATED, ArpView.validate(Arrays.copyOf(frame, length), 60), "array of " + length);
         }
-        assertEquals(ArpFormat.VALID, ArpFormat.of(frame, shortest));
-        assertEquals(ArpFormat.TRUNCATED, ArpFormat.of(frame, -1));
+        assertEquals(Verdict.VALID, ArpView.validate(frame, shortest));
+        assertEquals(Verdict.TRUNCATED, ArpView.validate(frame, -1));
     }
 
     @Test
@@ -135,10 +135,10 @@ final class ArpPacketTest {
         assertArrayEquals(bytes(hex + PADDING), out);
     }
 
-    private static ArpFormat reason(String hex) {
+    private static Verdict reason(String hex) {
         byte[] frame = bytes(hex);
         return switch (ArpPacket.decode(frame, frame.length)) {
-            case ArpPacket.Decoded.Invalid(ArpFormat reason) -> reason;
+            case ArpPacket.Decoded.Invalid(Verdict reason) -> reason;
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> throw new AssertionError("readable: " + packet);
         };
     }
@@ -146,7 +146,7 @@ final class ArpPacketTest {
     private static ArpPacket valid(byte[] frame) {
         return switch (ArpPacket.decode(frame, frame.length)) {
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> packet;
-            case ArpPacket.Decoded.Invalid(ArpFormat reason) -> throw new AssertionError("not readable: " + reason);
+            case ArpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

@@ -18,10 +18,6 @@ class InAnotherNameTest {
 
     /** Everything is announced, in the owner's name. */
     private static final AnnouncedAddresses IN_ITS_NAME = new AnnouncedAddresses() {
-        @Override
-        public Presence presence(int ip, String interfaceName) {
-            return Presence.HERE;
-        }
 
         @Override
         public Presence presence(long high, long low, String interfaceName) {
@@ -29,13 +25,8 @@ class InAnotherNameTest {
         }
 
         @Override
-        public long mac(int ip, String interfaceName, long own) {
+        public long mac(long high, long low, String interfaceName, long own) {
             return OWNER.bits();
-        }
-
-        @Override
-        public boolean watches(int ip) {
-            return true;
         }
 
         @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket.Message;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -51,9 +52,10 @@ final class NdpFuzzTest {
     private void check(Verdict verdict, boolean claimed, byte[] frame, int length) {
         Optional<Claim> claim = Claim.read(frame, length, "eth0");
         switch (NdpPacket.decode(frame, length)) {
-            case NdpPacket.Decoded.Invalid(NdpFormat reason) -> {
-                assertEquals(reason.name(), verdict.name());
-                assertTrue(verdict.isMalformed());
+            case NdpPacket.Decoded.Invalid(Verdict reason) -> {
+                assertEquals(reason, verdict);
+                assertTrue(EnumSet.range(Verdict.TRUNCATED, Verdict.SOLICITED_BUT_MULTICAST)
+                        .contains(verdict));
                 assertTrue(claim.isEmpty());
             }
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> {

@@ -96,38 +96,37 @@ final class NdpPacketTest {
 
     @Test
     void namesWhatIsWrong() {
-        assertEquals(NdpFormat.NOT_NDP, reason(QUESTION.replace("86dd", "0800")));
-        assertEquals(NdpFormat.VLAN_TAGGED, reason(QUESTION.replace("86dd", "81000005 86dd")));
-        assertEquals(NdpFormat.VLAN_TAGGED, reason(QUESTION.replace("86dd", "88a80005 86dd")));
-        assertEquals(NdpFormat.NOT_NDP, reason(QUESTION.replace("60000000", "40000000")));
-        assertEquals(NdpFormat.NOT_NDP, reason(QUESTION.replace("3a ff", "11 ff")), "UDP");
-        assertEquals(NdpFormat.NOT_NDP, reason(QUESTION.replace("3a ff", "00 ff")), "a hop-by-hop header");
-        assertEquals(NdpFormat.NOT_NDP, reason(QUESTION.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
-        assertEquals(NdpFormat.WRONG_HOP_LIMIT, reason(QUESTION.replace("3a ff", "3a fe")));
-        assertEquals(NdpFormat.WRONG_CODE, reason(QUESTION.replace("8700 CSUM", "8701 CSUM")));
-        assertEquals(NdpFormat.MULTICAST_TARGET, reason(QUESTION.replace(TARGET_HEX, GROUP)));
-        assertEquals(NdpFormat.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0100 ")), "length 0");
-        assertEquals(NdpFormat.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0102 ")), "beyond the end");
+        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("86dd", "0800")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("86dd", "81000005 86dd")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("86dd", "88a80005 86dd")));
+        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("60000000", "40000000")));
+        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("3a ff", "11 ff")), "UDP");
+        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("3a ff", "00 ff")), "a hop-by-hop header");
+        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
+        assertEquals(Verdict.WRONG_HOP_LIMIT, reason(QUESTION.replace("3a ff", "3a fe")));
+        assertEquals(Verdict.WRONG_CODE, reason(QUESTION.replace("8700 CSUM", "8701 CSUM")));
+        assertEquals(Verdict.MULTICAST_TARGET, reason(QUESTION.replace(TARGET_HEX, GROUP)));
+        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0100 ")), "length 0");
+        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0102 ")), "beyond the end");
+        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0020 3a", "0024 3a") + "0e010000"), "half of one");
         assertEquals(
-                NdpFormat.BROKEN_OPTION, reason(QUESTION.replace("0020 3a", "0024 3a") + "0e010000"), "half of one");
-        assertEquals(
-                NdpFormat.BROKEN_OPTION,
+                Verdict.BROKEN_OPTION,
                 reason(QUESTION.replace("0020 3a", "0028 3a").replace("0101 ", "0102 ") + "00".repeat(8)),
                 "an InfiniBand address");
-        assertEquals(NdpFormat.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, "00".repeat(16))), "with an option");
-        assertEquals(NdpFormat.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, GROUP)));
+        assertEquals(Verdict.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, "00".repeat(16))), "with an option");
+        assertEquals(Verdict.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, GROUP)));
         String detection = "3333ffabcd01 02005e005301 86dd 60000000 0018 3a ff" + "00".repeat(16) + GROUP
                 + "8700 CSUM 00000000" + TARGET_HEX;
         valid(sealed(detection));
         assertEquals(
-                NdpFormat.WRONG_SOURCE,
+                Verdict.WRONG_SOURCE,
                 reason(detection.replace(GROUP, "ff02000000000000000000 0000000001")),
                 "to all nodes");
         String answer = "333300000001 02005e005301 86dd 60000000 0018 3a ff" + FROM_HOST
                 + "ff020000000000000000000000000001" + "8800 CSUM 20000000" + TARGET_HEX;
         valid(sealed(answer));
-        assertEquals(NdpFormat.SOLICITED_BUT_MULTICAST, reason(answer.replace("20000000", "60000000")));
-        assertEquals(NdpFormat.WRONG_SOURCE, reason(answer.replace(FROM_HOST, "00".repeat(16))));
+        assertEquals(Verdict.SOLICITED_BUT_MULTICAST, reason(answer.replace("20000000", "60000000")));
+        assertEquals(Verdict.WRONG_SOURCE, reason(answer.replace(FROM_HOST, "00".repeat(16))));
     }
 
     @Test
@@ -136,7 +135,7 @@ final class NdpPacketTest {
         for (int bit = 0; bit < 16; bit++) {
             byte[] bad = frame.clone();
             bad[NdpView.CHECKSUM + bit / 8] ^= (byte) (1 << bit % 8);
-            assertEquals(NdpFormat.WRONG_CHECKSUM, NdpFormat.of(bad, bad.length));
+            assertEquals(Verdict.WRONG_CHECKSUM, NdpValidator.validate(bad, bad.length));
         }
     }
 
@@ -144,15 +143,15 @@ final class NdpPacketTest {
     void everyShorterFrameIsTruncated() {
         byte[] frame = sealed(QUESTION);
         for (int length = -1; length < frame.length; length++) {
-            assertEquals(NdpFormat.TRUNCATED, NdpFormat.of(frame, length), "captured " + length);
+            assertEquals(Verdict.TRUNCATED, NdpValidator.validate(frame, length), "captured " + length);
             assertEquals(
-                    NdpFormat.TRUNCATED,
-                    NdpFormat.of(Arrays.copyOf(frame, Math.max(0, length)), 128),
+                    Verdict.TRUNCATED,
+                    NdpValidator.validate(Arrays.copyOf(frame, Math.max(0, length)), 128),
                     "array of " + length);
         }
-        assertEquals(NdpFormat.VALID, NdpFormat.of(frame, frame.length));
-        assertEquals(NdpFormat.TRUNCATED, reason(QUESTION.replace("0020 3a", "0017 3a")), "no room for the target");
-        assertEquals(NdpFormat.TRUNCATED, reason(QUESTION.replace("0020 3a", "ffff 3a")), "as long as can be said");
+        assertEquals(Verdict.VALID, NdpValidator.validate(frame, frame.length));
+        assertEquals(Verdict.TRUNCATED, reason(QUESTION.replace("0020 3a", "0017 3a")), "no room for the target");
+        assertEquals(Verdict.TRUNCATED, reason(QUESTION.replace("0020 3a", "ffff 3a")), "as long as can be said");
     }
 
     @Test
@@ -201,10 +200,10 @@ final class NdpPacketTest {
         assertArrayEquals(sealed(hex), out);
     }
 
-    private static NdpFormat reason(String hex) {
+    private static Verdict reason(String hex) {
         byte[] frame = sealed(hex);
         return switch (NdpPacket.decode(frame, frame.length)) {
-            case NdpPacket.Decoded.Invalid(NdpFormat reason) -> reason;
+            case NdpPacket.Decoded.Invalid(Verdict reason) -> reason;
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> throw new AssertionError("readable: " + packet);
         };
     }
@@ -212,7 +211,7 @@ final class NdpPacketTest {
     private static NdpPacket valid(byte[] frame) {
         return switch (NdpPacket.decode(frame, frame.length)) {
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> packet;
-            case NdpPacket.Decoded.Invalid(NdpFormat reason) -> throw new AssertionError("not readable: " + reason);
+            case NdpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

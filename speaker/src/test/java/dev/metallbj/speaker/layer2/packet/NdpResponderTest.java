@@ -92,6 +92,17 @@ final class NdpResponderTest {
     }
 
     @Test
+    void doesNotReplyForTheMappedFormOfAnIpv4Address() {
+        Announced announced = Announced.on("192.0.2.10");
+        IpAddress mapped = IpAddress.parse("192.0.2.10");
+        byte[] frame = new byte[NdpWriter.SHORT_LENGTH];
+        NdpWriter.duplicateAddressDetection(frame, HOST.bits(), mapped.high(), mapped.low());
+
+        assertSilent(Verdict.NOT_ANNOUNCED, frame, announced);
+        assertFalse(responder.isForeignClaim(frame, frame.length, announced));
+    }
+
+    @Test
     void readsClaims() {
         Announced announced = Announced.on(OURS);
         byte[] unsolicited = advertisement(false, Optional.of(HOST));

@@ -150,7 +150,7 @@ final class WireVectorsTest {
     private static NdpPacket answer(byte[] reply) {
         return switch (NdpPacket.decode(reply, reply.length)) {
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> packet;
-            case NdpPacket.Decoded.Invalid(NdpFormat reason) -> throw new AssertionError("not readable: " + reason);
+            case NdpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

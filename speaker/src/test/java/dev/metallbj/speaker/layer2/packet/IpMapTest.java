@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-final class Ipv6MapTest {
+final class IpMapTest {
     @Test
     void anEmptyMapHasNothing() {
-        Ipv6Map<String> map = new Ipv6Map<>(Map.of());
+        IpMap<String> map = new IpMap<>(Map.of());
         assertEquals(0, map.size());
         assertFalse(map.contains(0, 0));
         assertEquals("none", map.getOrDefault(-1, -1, "none"));
@@ -20,10 +20,28 @@ final class Ipv6MapTest {
 
     @Test
     void theUnspecifiedAddressIsAKeyLikeAnyOther() {
-        Ipv6Map<String> map = new Ipv6Map<>(Map.of(new IpAddress(0, 0), "zero"));
+        IpMap<String> map = new IpMap<>(Map.of(new IpAddress(0, 0), "zero"));
         assertEquals("zero", map.getOrDefault(0, 0, "none"));
         assertFalse(map.contains(0, 1));
         assertFalse(map.contains(1, 0));
+    }
+
+    @Test
+    void findsAllIpv4AddressesOfAPoolAndNoOthers() {
+        Map<IpAddress, Integer> pool = new HashMap<>();
+        int first = IpAddress.parse("198.51.100.0").v4Bits();
+        for (int i = 0; i < 256; i++) {
+            pool.put(IpAddress.ofV4(first + i), i);
+        }
+        IpMap<Integer> map = new IpMap<>(pool);
+
+        for (int i = -256; i < 512; i++) {
+            assertEquals(i >= 0 && i < 256 ? i : -1, map.getOrDefault(0, IpMap.lowOfIpv4(first + i), -1));
+        }
+        for (int extreme : new int[] {0, -1}) {
+            assertFalse(map.contains(0, IpMap.lowOfIpv4(extreme)));
+            assertEquals(IpAddress.ofV4(extreme), new IpAddress(0, IpMap.lowOfIpv4(extreme)));
+        }
     }
 
     @Test
@@ -34,7 +52,7 @@ final class Ipv6MapTest {
             while (expected.size() < size) {
                 expected.put(address(random, size), expected.size());
             }
-            Ipv6Map<Integer> map = new Ipv6Map<>(expected);
+            IpMap<Integer> map = new IpMap<>(expected);
             assertEquals(size, map.size());
             expected.forEach((ip, value) -> assertEquals(value, map.getOrDefault(ip.high(), ip.low(), -1)));
             for (int i = 0; i < 200; i++) {

@@ -42,8 +42,8 @@ public record NdpPacket(
         /** The frame could be read. */
         record Valid(NdpPacket packet) implements Decoded {}
 
-        /** The frame could not be read; {@code reason} is never {@link NdpFormat#VALID}. */
-        record Invalid(NdpFormat reason) implements Decoded {}
+        /** The frame could not be read; {@code reason} is never {@link Verdict#VALID}. */
+        record Invalid(Verdict reason) implements Decoded {}
     }
 
     /**
@@ -53,8 +53,8 @@ public record NdpPacket(
      * @param length how many bytes of {@code frame} were captured
      */
     public static Decoded decode(byte[] frame, int length) {
-        NdpFormat format = NdpFormat.of(frame, length);
-        if (format != NdpFormat.VALID) {
+        Verdict format = NdpValidator.validate(frame, length);
+        if (format != Verdict.VALID) {
             return new Decoded.Invalid(format);
         }
         return new Decoded.Valid(new NdpPacket(
