@@ -31,14 +31,14 @@ public record IneffectiveRestrictions(
     /**
      * Finds all pairs of a restricted and an unrestricted advertisement that share a pool.
      *
-     * @param reaches the selected pools of all advertisements
+     * @param selections the selected pools of all advertisements
      */
-    public static List<IneffectiveRestrictions> find(Collection<PoolReach> reaches) {
-        List<PoolReach> unrestricted = reaches.stream()
-                .filter(reach -> listRestrictions(reach.advertisement()).isEmpty())
+    public static List<IneffectiveRestrictions> find(Collection<PoolReach> selections) {
+        List<PoolReach> unrestricted = selections.stream()
+                .filter(selection -> listRestrictions(selection.advertisement()).isEmpty())
                 .toList();
         List<IneffectiveRestrictions> found = new ArrayList<>();
-        for (PoolReach restricted : reaches) {
+        for (PoolReach restricted : selections) {
             if (!findOverridableRestrictions(restricted.advertisement()).isEmpty()) {
                 unrestricted.forEach(other -> between(restricted, other).ifPresent(found::add));
             }

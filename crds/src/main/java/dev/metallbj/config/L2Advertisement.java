@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A validated {@code L2Advertisement}: the pools, nodes, interfaces and Services that it selects (behaviour 1.2 and 5).
+ * A validated L2Advertisement: the pools, nodes, interfaces and Services that it selects (behaviour 1.2 and 5).
  *
  * @param name the name of the custom resource
  * @param pools the pools selected by name; if this and {@code poolSelectors} are empty, all pools are selected

@@ -20,17 +20,17 @@ final class TypoExplainer {
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
         List<String> entries = split(ForeignCharacter.replaceAll(text));
         List<String> valid = parseValidPrefix(entries);
-        boolean all = valid.size() == entries.size();
-        if (entries.size() > 1 && (all || hasSeparator(text) && !valid.isEmpty())) {
+        boolean allValid = valid.size() == entries.size();
+        if (entries.size() > 1 && (allValid || hasSeparator(text) && !valid.isEmpty())) {
             return Optional.of(foreign.map(found -> "has " + found + ", and ").orElse("") + "contains " + entries.size()
-                    + " entries; make each a separate list item: " + formatList(all ? valid : entries));
+                    + " entries; make each a separate list item: " + formatList(allValid ? valid : entries));
         }
-        boolean one = entries.size() == 1 && all;
+        boolean isSingleValid = entries.size() == 1 && allValid;
         if (foreign.isPresent()) {
-            return Optional.of(
-                    "has " + foreign.get() + "; " + (one ? "use " + valid.getFirst() : AddressEntry.SYNTAX_HINT));
+            return Optional.of("has " + foreign.get() + "; "
+                    + (isSingleValid ? "use " + valid.getFirst() : AddressEntry.SYNTAX_HINT));
         }
-        return one && !entries.getFirst().equals(text)
+        return isSingleValid && !entries.getFirst().equals(text)
                 ? Optional.of("has an extra space or separator; use " + valid.getFirst())
                 : Optional.empty();
     }
@@ -39,25 +39,25 @@ final class TypoExplainer {
     private static List<String> split(String text) {
         List<String> entries = new ArrayList<>();
         StringBuilder entry = new StringBuilder();
-        boolean open = false;
-        boolean blank = false;
+        boolean afterJoiner = false;
+        boolean afterWhitespace = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Blanks.isSpace(c)) {
-                blank = true;
+                afterWhitespace = true;
                 continue;
             }
             boolean joins = c == '-' || c == '/';
             boolean separates = c == ',' || c == ';';
-            if (!entry.isEmpty() && (separates || blank && !joins && !open)) {
+            if (!entry.isEmpty() && (separates || afterWhitespace && !joins && !afterJoiner)) {
                 entries.add(entry.toString());
                 entry.setLength(0);
             }
             if (!separates) {
                 entry.append(c);
             }
-            open = joins;
-            blank = false;
+            afterJoiner = joins;
+            afterWhitespace = false;
         }
         if (!entry.isEmpty()) {
             entries.add(entry.toString());

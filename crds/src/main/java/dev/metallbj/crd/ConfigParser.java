@@ -65,10 +65,10 @@ public final class ConfigParser {
             return new ParsedConfig.Invalid(problems);
         }
         Map<String, Map<String, String>> labels = Config.labels(readPools);
-        List<PoolReach> reaches = readAdvertisements.stream()
+        List<PoolReach> selections = readAdvertisements.stream()
                 .map(advertisement -> PoolReach.of(advertisement, labels))
                 .toList();
-        for (IneffectiveRestrictions restrictions : IneffectiveRestrictions.find(reaches)) {
+        for (IneffectiveRestrictions restrictions : IneffectiveRestrictions.find(selections)) {
             warnings.add("L2Advertisement " + restrictions.restricted() + ": " + restrictions.warningForRestricted());
         }
         return new ParsedConfig.Valid(new Config(readPools, readAdvertisements), warnings);

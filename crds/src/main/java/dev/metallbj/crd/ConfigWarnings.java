@@ -117,10 +117,10 @@ public final class ConfigWarnings {
             problems.clear();
             dev.metallbj.config.L2Advertisement read = read(other, problems);
             if (problems.isEmpty()) {
-                PoolReach reach = PoolReach.of(read, labels);
-                IneffectiveRestrictions.between(own, reach)
+                PoolReach selection = PoolReach.of(read, labels);
+                IneffectiveRestrictions.between(own, selection)
                         .ifPresent(restrictions -> warnings.add(object + ": " + restrictions.warningForRestricted()));
-                IneffectiveRestrictions.between(reach, own)
+                IneffectiveRestrictions.between(selection, own)
                         .ifPresent(restrictions -> warnings.add(object + ": " + restrictions.warningForUnrestricted()));
             }
         }

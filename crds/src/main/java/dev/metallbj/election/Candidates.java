@@ -17,9 +17,9 @@ import java.util.Set;
  */
 final class Candidates {
     /** A node's score. A criterion that the rule set ignores has the same value for all nodes. */
-    private record Score(boolean isOutside, boolean isStarting, int fit, boolean isCordoned, int preference) {
-        /** Lower ranks first. */
-        private static final Comparator<Score> ORDER = Comparator.comparing(Score::isOutside)
+    private record Score(boolean isOutsideSubnet, boolean isStarting, int fit, boolean isCordoned, int preference) {
+        /** The best score sorts first. */
+        private static final Comparator<Score> ORDER = Comparator.comparing(Score::isOutsideSubnet)
                 .thenComparing(Score::isStarting)
                 .thenComparing(Comparator.comparingInt(Score::fit).reversed())
                 .thenComparing(Score::isCordoned)
@@ -32,7 +32,7 @@ final class Candidates {
     private final List<L2Advertisement> advertisements;
     private final List<Kind> addresses;
     private final Map<String, Score> scores = new HashMap<>();
-    private final boolean areEqual;
+    private final boolean allScoresEqual;
     private final Score best;
 
     /** @param addresses the kinds of the Services' IPs, in order; empty if the rule set ignores them */
@@ -45,15 +45,15 @@ final class Candidates {
         for (String name : snapshot.nodeNames()) {
             snapshot.node(name).filter(node -> rules.of(node).isEmpty()).ifPresent(node -> nodes.put(name, node));
         }
-        // A speaker that is known only from its frames has published no metadata, and has none from this one. The two
-        // agree only if neither uses the metadata.
-        boolean haveAllSaid = snapshot.rules().bestReachFirst()
+        // A speaker that is known only from its frames has published no metadata, and has received none from this
+        // speaker. The two elect the same winner only if neither uses the metadata.
+        boolean allReported = snapshot.rules().bestReachFirst()
                 && nodes.keySet().stream().allMatch(name -> snapshot.reach(name).isPresent());
         nodes.forEach(
-                (name, node) -> scores.put(name, score(node, haveAllSaid ? snapshot.reach(name) : Optional.empty())));
-        Set<Score> different = new HashSet<>(scores.values());
-        this.areEqual = different.size() <= 1;
-        this.best = different.stream().min(Score.ORDER).orElse(LAST);
+                (name, node) -> scores.put(name, score(node, allReported ? snapshot.reach(name) : Optional.empty())));
+        Set<Score> distinct = new HashSet<>(scores.values());
+        this.allScoresEqual = distinct.size() <= 1;
+        this.best = distinct.stream().min(Score.ORDER).orElse(LAST);
     }
 
     /**
@@ -86,16 +86,16 @@ final class Candidates {
         return scores.containsKey(node);
     }
 
-    /** Returns, in order, the candidates that no other one can outrank by score. */
+    /** Returns the given candidates that have the best score, in the same order. */
     List<String> leading(List<String> names) {
-        return areEqual
+        return allScoresEqual
                 ? names
                 : names.stream().filter(name -> best.equals(scores.get(name))).toList();
     }
 
     /** Sorts candidates by score. The sort is stable. */
     void sort(List<String> names) {
-        if (!areEqual) {
+        if (!allScoresEqual) {
             names.sort(Comparator.comparing(name -> scores.getOrDefault(name, LAST), Score.ORDER));
         }
     }
@@ -113,14 +113,14 @@ final class Candidates {
             return new Score(false, false, 0, isCordoned, preference);
         }
         Interfaces allowed = interfacesOf(node, advertisements);
-        boolean isOutside = true;
+        boolean isOutsideSubnet = true;
         int sum = 0;
         for (Kind address : addresses) {
             Fit fit = reach.get().fit(address, allowed);
-            isOutside &= fit != Fit.IN_NETWORK;
+            isOutsideSubnet &= fit != Fit.IN_NETWORK;
             sum += fit.weight();
         }
-        return new Score(isOutside, reach.get().isStarting(), sum, isCordoned, preference);
+        return new Score(isOutsideSubnet, reach.get().isStarting(), sum, isCordoned, preference);
     }
 
     static boolean isSelected(NodeView node, List<L2Advertisement> advertisements) {

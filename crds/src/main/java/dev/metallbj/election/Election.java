@@ -29,7 +29,7 @@ public final class Election {
         this.service = service;
         this.placement = placement;
         this.snapshot = snapshot;
-        this.advertisements = forService(placement.advertisements(), service, snapshot.rules());
+        this.advertisements = selectForService(placement.advertisements(), service, snapshot.rules());
         this.exclusions =
                 new Exclusion.Scope(snapshot, advertisements, service::canServeFrom, snapshot.ownerOf(service.ips()));
     }
@@ -45,7 +45,7 @@ public final class Election {
     /**
      * Decides with a given placement.
      *
-     * @param order over all nodes of the snapshot, for the Service's {@link ServiceView#rankingIp}
+     * @param order the order of all nodes of the snapshot for the Service's {@link ServiceView#rankingIp}
      * @throws IllegalArgumentException if the order is for another address
      */
     public static Decision decide(ServiceView service, Placement placement, NodeSnapshot snapshot, NodeOrder order) {
@@ -66,7 +66,7 @@ public final class Election {
 
     /** Returns the interfaces on which the node may announce the Service, whether or not it is a candidate. */
     public static Interfaces interfaces(String node, ServiceView service, Placement placement, NodeSnapshot snapshot) {
-        List<L2Advertisement> advertisements = forService(placement.advertisements(), service, snapshot.rules());
+        List<L2Advertisement> advertisements = selectForService(placement.advertisements(), service, snapshot.rules());
         return snapshot.node(node)
                 .map(view -> Candidates.interfacesOf(view, advertisements))
                 .orElse(Interfaces.NONE);
@@ -90,7 +90,7 @@ public final class Election {
         if (advertisements.isEmpty()) {
             return new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of());
         }
-        if (sharedIpForbids()) {
+        if (isForbiddenBySharedIp()) {
             return new Nobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of());
         }
         List<String> ranking = rank(order);
@@ -100,7 +100,8 @@ public final class Election {
                         ranking, interfacesOf(snapshot.node(ranking.getFirst()).orElseThrow()), placement.pool());
     }
 
-    private static List<L2Advertisement> forService(List<L2Advertisement> all, ServiceView service, RuleSet rules) {
+    private static List<L2Advertisement> selectForService(
+            List<L2Advertisement> all, ServiceView service, RuleSet rules) {
         if (!rules.serviceSelectors()) {
             return all;
         }
@@ -114,7 +115,7 @@ public final class Election {
     }
 
     // Two Services on one address could otherwise be announced by two nodes.
-    private boolean sharedIpForbids() {
+    private boolean isForbiddenBySharedIp() {
         if (!snapshot.rules().sharedIpRule() || !service.sharesIp()) {
             return false;
         }
@@ -126,7 +127,7 @@ public final class Election {
         return false;
     }
 
-    /** Explains to users why there is no candidate. */
+    /** Groups the excluded nodes by rule, which explains to users why there is no candidate. */
     private List<Excluded> excluded() {
         Map<Exclusion, List<String>> nodesByRule = new EnumMap<>(Exclusion.class);
         for (String name : new TreeSet<>(snapshot.nodeNames())) {
@@ -147,8 +148,8 @@ public final class Election {
         if (order.isWhole()) {
             return precedence.rank(eligible(order.first(), candidates), candidates);
         }
-        List<String> some = eligible(precedence.withHome(order.first()), candidates);
-        List<String> leading = precedence.leading(candidates.leading(some));
+        List<String> stored = eligible(precedence.withHome(order.first()), candidates);
+        List<String> leading = precedence.leading(candidates.leading(stored));
         return leading.size() > 1
                 ? leading
                 : precedence.rank(NodeOrder.hashed(order.ip(), eligible(candidates.names(), candidates)), candidates);

@@ -17,12 +17,12 @@ public record EndpointView(Optional<String> nodeName, Condition ready, Condition
         UNSET
     }
 
-    /** Whether it can take traffic: ready or serving. */
+    /** Returns whether the endpoint can receive traffic, because it is ready or serving. */
     public boolean canServe() {
         return isReady() || serving == Condition.TRUE;
     }
 
-    /** The API defines an unset condition as ready. */
+    /** Returns whether the endpoint is ready. The API defines an unset condition as ready. */
     public boolean isReady() {
         return ready != Condition.FALSE;
     }

@@ -8,29 +8,29 @@ import java.util.function.Predicate;
 /** The rules that exclude a node from the candidates, in the order in which they are checked (behaviour 5.4). */
 public enum Exclusion {
     NO_LIVE_SPEAKER(
-            "no live speaker", "", (node, about) -> !about.nodes.members().isLive(node.name())),
+            "no live speaker", "", (node, scope) -> !scope.nodes.members().isLive(node.name())),
     NETWORK_UNAVAILABLE("condition NetworkUnavailable is True", "", (node, _) -> node.networkUnavailable()),
     EXCLUDED_BY_LABEL(
             "label " + NodeView.EXCLUDE_LABEL,
             "to use them anyway, remove the label or start the speakers with --ignore-exclude-lb",
-            (node, about) -> about.nodes.isExcluded(node)),
+            (node, scope) -> scope.nodes.isExcluded(node)),
     NOT_SELECTED(
             "not selected by any L2Advertisement for the service",
             "",
-            (node, about) -> !Candidates.isSelected(node, about.advertisements)),
+            (node, scope) -> !Candidates.isSelected(node, scope.advertisements)),
     NO_LOCAL_ENDPOINT(
             "externalTrafficPolicy is Local and there is no usable endpoint on the node",
             "",
-            (node, about) -> about.lacksEndpoint(node.name())),
+            (node, scope) -> scope.lacksEndpoint(node.name())),
     ADDRESS_OF_ANOTHER_NODE(
             "the address belongs to another node",
             "remove node addresses from the pool, or give the service another IP",
-            (node, about) -> about.isAddressOfAnother(node.name())),
+            (node, scope) -> scope.isAddressOfAnother(node.name())),
     NO_INTERFACE(
             "none of the allowed interfaces is up",
             "",
-            (node, about) -> about.nodes.rules().interfacesUp()
-                    && !about.nodes.isAnyUp(node.name(), Candidates.interfacesOf(node, about.advertisements)));
+            (node, scope) -> scope.nodes.rules().interfacesUp()
+                    && !scope.nodes.isAnyUp(node.name(), Candidates.interfacesOf(node, scope.advertisements)));
 
     /**
      * The rules' inputs other than the node.
@@ -44,12 +44,12 @@ public enum Exclusion {
             List<L2Advertisement> advertisements,
             Predicate<String> canServe,
             Optional<String> owner) {
-        /** {@link #NO_LOCAL_ENDPOINT}. */
+        /** Returns whether {@link #NO_LOCAL_ENDPOINT} excludes the node. */
         boolean lacksEndpoint(String node) {
             return !canServe.test(node);
         }
 
-        /** {@link #ADDRESS_OF_ANOTHER_NODE}. */
+        /** Returns whether {@link #ADDRESS_OF_ANOTHER_NODE} excludes the node. */
         boolean isAddressOfAnother(String node) {
             return owner.isPresent() && !owner.get().equals(node);
         }
@@ -57,7 +57,7 @@ public enum Exclusion {
         /** Returns the first rule that excludes the node; empty if it is a candidate. */
         Optional<Exclusion> of(NodeView node) {
             for (Exclusion rule : ALL) {
-                if (rule.test.excludes(node, this)) {
+                if (rule.check.excludes(node, this)) {
                     return Optional.of(rule);
                 }
             }
@@ -65,8 +65,8 @@ public enum Exclusion {
         }
     }
 
-    private interface Test {
-        boolean excludes(NodeView node, Scope about);
+    private interface Check {
+        boolean excludes(NodeView node, Scope scope);
     }
 
     private static final List<Exclusion> ALL = List.of(values());
@@ -74,13 +74,13 @@ public enum Exclusion {
     private final String text;
     private final String remedy;
 
-    @SuppressWarnings("ImmutableEnumChecker") // The tests above are stateless.
-    private final Test test;
+    @SuppressWarnings("ImmutableEnumChecker") // The checks above are stateless.
+    private final Check check;
 
-    Exclusion(String text, String remedy, Test test) {
+    Exclusion(String text, String remedy, Check check) {
         this.text = text;
         this.remedy = remedy;
-        this.test = test;
+        this.check = check;
     }
 
     /** Returns the suggested fix for Events; empty if it is obvious. */

@@ -69,32 +69,32 @@ public final class NodeOrder {
     }
 
     /** Returns the order of these nodes. It is this object if they are unchanged; each new node costs a few hashes. */
-    public NodeOrder over(Set<String> wanted) {
-        if (wanted.equals(all)) {
+    public NodeOrder over(Set<String> target) {
+        if (target.equals(all)) {
             return this;
         }
-        Set<String> nodes = Set.copyOf(wanted);
+        Set<String> nodes = Set.copyOf(target);
         List<String> kept = new ArrayList<>(first.size());
         for (String node : first) {
             if (nodes.contains(node)) {
                 kept.add(node);
             }
         }
-        List<String> fresh = new ArrayList<>();
+        List<String> added = new ArrayList<>();
         for (String node : nodes) {
             if (!all.contains(node)) {
-                fresh.add(node);
+                added.add(node);
             }
         }
         boolean wasWhole = isWhole();
-        if (fresh.size() > kept.size() / 4 || !wasWhole && kept.size() < KEPT / 2) {
+        if (added.size() > kept.size() / 4 || !wasWhole && kept.size() < KEPT / 2) {
             return of(ip, nodes);
         }
-        insert(kept, fresh, wasWhole);
+        insert(kept, added, wasWhole);
         return new NodeOrder(ip, nodes, kept.subList(0, Math.min(KEPT, kept.size())));
     }
 
-    /** The address that the nodes are ordered for. */
+    /** Returns the IP that the nodes are ordered for. */
     public IpAddress ip() {
         return ip;
     }
@@ -119,10 +119,14 @@ public final class NodeOrder {
         return first.size() == all.size();
     }
 
-    /** @param whole whether {@code ordered} is complete, so that no unknown name follows its last entry */
-    private void insert(List<String> ordered, List<String> fresh, boolean whole) {
+    /**
+     * Inserts new nodes at their positions.
+     *
+     * @param whole whether {@code ordered} is complete, so that no unknown name follows its last entry
+     */
+    private void insert(List<String> ordered, List<String> added, boolean whole) {
         NodeHash hash = new NodeHash(ip);
-        for (String node : fresh) {
+        for (String node : added) {
             int position = position(ordered, hash.of(node), hash);
             if (whole || position < ordered.size()) {
                 ordered.add(position, node);
@@ -130,12 +134,12 @@ public final class NodeOrder {
         }
     }
 
-    private static int position(List<String> ordered, byte[] wanted, NodeHash hash) {
+    private static int position(List<String> ordered, byte[] target, NodeHash hash) {
         int low = 0;
         int high = ordered.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(hash.of(ordered.get(middle)), wanted) < 0) {
+            if (Arrays.compareUnsigned(hash.of(ordered.get(middle)), target) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -144,7 +148,7 @@ public final class NodeOrder {
         return low;
     }
 
-    /** SHA-256 of node names for one address, with one digest object for all of them. */
+    /** Hashes node names for one IP, reusing one digest object. */
     private static final class NodeHash {
         private final MessageDigest digest;
         private final byte[] suffix;

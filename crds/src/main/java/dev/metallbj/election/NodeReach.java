@@ -59,7 +59,7 @@ public record NodeReach(boolean isStarting, boolean isWhole, List<Place> places)
         return isStarting ? new NodeReach(false, isWhole, places) : this;
     }
 
-    /** @param allowed the interfaces on which the IP may be announced */
+    /** Returns how well the node can announce this kind of IP on the allowed interfaces. */
     Fit fit(Kind address, Interfaces allowed) {
         if (!isWhole) {
             return address.networks.isEmpty() ? Fit.ANSWERS : Fit.IN_NETWORK;

@@ -23,7 +23,7 @@ import java.util.function.BinaryOperator;
  */
 public final class NodeSnapshot {
     /** More distinct sets of advertisements are rare, and searching a longer cache would cost more than recomputing. */
-    private static final int MOST_KNOWN = 32;
+    private static final int MAX_CACHED_CANDIDATES = 32;
 
     /**
      * The nodes according to the API.
@@ -33,19 +33,19 @@ public final class NodeSnapshot {
     private record Nodes(Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners) {}
 
     /** The speakers' metadata by node name. Nodes that have published none are missing. */
-    private record Said(Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks) {
-        static final Said NOTHING = new Said(Map.of(), Map.of(), NodeNetworks.NONE);
+    private record Metadata(Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks) {
+        static final Metadata NOTHING = new Metadata(Map.of(), Map.of(), NodeNetworks.NONE);
     }
 
     private final Nodes nodes;
     private final Members members;
     private final boolean ignoreExcludeLabel;
     private final RuleSet rules;
-    private final Said said;
+    private final Metadata metadata;
     private final Set<Integer> servicesFirst;
 
     /** A cache that is replaced as a whole, so that threads can share it. At worst, one of them repeats some work. */
-    private volatile List<Candidates> known = List.of();
+    private volatile List<Candidates> candidatesCache = List.of();
 
     /**
      * Creates a snapshot in which all interfaces count as up; see {@link #withInterfacesUp}.
@@ -70,7 +70,7 @@ public final class NodeSnapshot {
                 members,
                 ignoreExcludeLabel,
                 rules,
-                Said.NOTHING,
+                Metadata.NOTHING,
                 Set.of());
     }
 
@@ -79,19 +79,19 @@ public final class NodeSnapshot {
             Members members,
             boolean ignoreExcludeLabel,
             RuleSet rules,
-            Said said,
+            Metadata metadata,
             Set<Integer> servicesFirst) {
         this.nodes = nodes;
         this.members = members;
         this.ignoreExcludeLabel = ignoreExcludeLabel;
         this.rules = rules;
-        this.said = said;
+        this.metadata = metadata;
         this.servicesFirst = servicesFirst;
     }
 
     /** Returns a copy with other members, for example to count a speaker that is known only from its frames as live. */
     public NodeSnapshot withMembers(Members other) {
-        return new NodeSnapshot(nodes, other, ignoreExcludeLabel, rules, said, servicesFirst);
+        return new NodeSnapshot(nodes, other, ignoreExcludeLabel, rules, metadata, servicesFirst);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class NodeSnapshot {
      * @param up the interfaces by node name; all interfaces of a missing node count as up
      */
     public NodeSnapshot withInterfacesUp(Map<String, Interfaces> up) {
-        Said more = new Said(Map.copyOf(up), said.reach, said.networks);
+        Metadata more = new Metadata(Map.copyOf(up), metadata.reach, metadata.networks);
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
     }
 
@@ -110,7 +110,7 @@ public final class NodeSnapshot {
      * @param reach the reports by node name; all are ignored while any candidate is missing
      */
     public NodeSnapshot withReach(Map<String, NodeReach> reach) {
-        Said more = new Said(said.up, Map.copyOf(reach), new NodeNetworks(reach.values()));
+        Metadata more = new Metadata(metadata.up, Map.copyOf(reach), new NodeNetworks(reach.values()));
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
     }
 
@@ -120,7 +120,7 @@ public final class NodeSnapshot {
      * @param digests the addresses' digests, from {@link NetworkDigest#of}
      */
     public NodeSnapshot withServicesFirst(Set<Integer> digests) {
-        return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, said, Set.copyOf(digests));
+        return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, metadata, Set.copyOf(digests));
     }
 
     public Members members() {
@@ -131,7 +131,7 @@ public final class NodeSnapshot {
         return rules;
     }
 
-    /** Names of all nodes, candidates or not; always the same object. */
+    /** Returns the names of all nodes, including those that are not candidates. The set is always the same object. */
     public Set<String> nodeNames() {
         return nodes.names;
     }
@@ -150,13 +150,13 @@ public final class NodeSnapshot {
      */
     public Optional<String> ownerOf(IpAddress address) {
         String owner = rules.addressesOfNodes() ? nodes.owners.get(address) : null;
-        boolean isServices = owner != null
+        boolean isServiceIp = owner != null
                 && !servicesFirst.isEmpty()
                 && servicesFirst.contains(NetworkDigest.of(address).digest());
-        return isServices ? Optional.empty() : Optional.ofNullable(owner);
+        return isServiceIp ? Optional.empty() : Optional.ofNullable(owner);
     }
 
-    /** The owner of the first of these addresses that has one. */
+    /** Returns the owner of the first of these addresses that has one. */
     Optional<String> ownerOf(List<IpAddress> addresses) {
         for (IpAddress address : addresses) {
             Optional<String> owner = ownerOf(address);
@@ -168,30 +168,30 @@ public final class NodeSnapshot {
     }
 
     Optional<NodeReach> reach(String node) {
-        return Optional.ofNullable(said.reach.get(node));
+        return Optional.ofNullable(metadata.reach.get(node));
     }
 
     /** Returns the candidates for Services with these advertisements and IPs. */
     Candidates candidates(List<L2Advertisement> advertisements, List<IpAddress> addresses) {
         List<Kind> kinds = rules.bestReachFirst()
-                ? addresses.stream().map(said.networks::of).toList()
+                ? addresses.stream().map(metadata.networks::of).toList()
                 : List.of();
-        List<Candidates> present = known;
+        List<Candidates> present = candidatesCache;
         for (Candidates one : present) {
             if (one.holdFor(advertisements, kinds)) {
                 return one;
             }
         }
-        Candidates made = new Candidates(this, advertisements, kinds);
-        List<Candidates> more = new ArrayList<>(present.size() < MOST_KNOWN ? present : List.of());
-        more.add(made);
-        known = List.copyOf(more);
-        return made;
+        Candidates created = new Candidates(this, advertisements, kinds);
+        List<Candidates> more = new ArrayList<>(present.size() < MAX_CACHED_CANDIDATES ? present : List.of());
+        more.add(created);
+        candidatesCache = List.copyOf(more);
+        return created;
     }
 
-    /** Whether the node can announce on one of these interfaces, as far as is known. */
+    /** Returns whether the node can announce on one of these interfaces, as far as is known. */
     boolean isAnyUp(String node, Interfaces allowed) {
-        return said.up.getOrDefault(node, Interfaces.ALL).meets(allowed);
+        return metadata.up.getOrDefault(node, Interfaces.ALL).meets(allowed);
     }
 
     boolean isExcluded(NodeView node) {

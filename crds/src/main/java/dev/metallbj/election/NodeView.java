@@ -7,8 +7,6 @@ import java.util.Map;
 /**
  * The Node fields that the election uses.
  *
- * @param name the Node's name
- * @param labels the Node's labels
  * @param networkUnavailable whether the {@code NetworkUnavailable} condition is {@code True}
  * @param unschedulable {@code spec.unschedulable}: the node is cordoned. The classic rules ignore it
  * @param addresses the first {@code InternalIP} of each family. Some cloud providers list load balancer IPs after them
@@ -27,7 +25,7 @@ public record NodeView(
         addresses = List.copyOf(addresses);
     }
 
-    /** A node whose addresses are not known. */
+    /** Creates a view of a node whose addresses are unknown. */
     public NodeView(String name, Map<String, String> labels, boolean networkUnavailable, boolean unschedulable) {
         this(name, labels, networkUnavailable, unschedulable, List.of());
     }

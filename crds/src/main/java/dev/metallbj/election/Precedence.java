@@ -13,13 +13,13 @@ import java.util.Optional;
  */
 final class Precedence {
     private final Endpoints endpoints;
-    private final boolean looksAtReady;
+    private final boolean readyEndpointsFirst;
     private final Optional<HomeNode> home;
 
     Precedence(ServiceView service, NodeSnapshot snapshot) {
         RuleSet rules = snapshot.rules();
         this.endpoints = service.endpoints();
-        this.looksAtReady = rules.readyEndpointsFirst() && service.trafficPolicy() == TrafficPolicy.LOCAL;
+        this.readyEndpointsFirst = rules.readyEndpointsFirst() && service.trafficPolicy() == TrafficPolicy.LOCAL;
         this.home = rules.homes() ? service.home() : Optional.empty();
     }
 
@@ -40,10 +40,10 @@ final class Precedence {
      */
     List<String> leading(List<String> names) {
         List<String> leading = new ArrayList<>(names);
-        if (looksAtReady) {
-            leading.removeIf(this::isEnding);
+        if (readyEndpointsFirst) {
+            leading.removeIf(this::hasOnlyTerminatingEndpoints);
         }
-        homeFirst(leading);
+        moveHomeToFront(leading);
         return leading;
     }
 
@@ -51,21 +51,21 @@ final class Precedence {
     List<String> rank(List<String> names, Candidates candidates) {
         // The sorts are stable, and run from the least to the most significant rule.
         List<String> ranking = new ArrayList<>(names);
-        homeFirst(ranking);
+        moveHomeToFront(ranking);
         candidates.sort(ranking);
-        if (looksAtReady) {
-            ranking.sort(Comparator.comparing(this::isEnding));
+        if (readyEndpointsFirst) {
+            ranking.sort(Comparator.comparing(this::hasOnlyTerminatingEndpoints));
         }
         return ranking;
     }
 
-    private void homeFirst(List<String> names) {
+    private void moveHomeToFront(List<String> names) {
         if (home.isPresent() && names.remove(home.get().name())) {
             names.addFirst(home.get().name());
         }
     }
 
-    private boolean isEnding(String node) {
-        return looksAtReady && !endpoints.readyNodes().contains(node);
+    private boolean hasOnlyTerminatingEndpoints(String node) {
+        return readyEndpointsFirst && !endpoints.readyNodes().contains(node);
     }
 }

@@ -57,9 +57,9 @@ public final class RuleNegotiation {
     private Set<Integer> needed = Set.of();
 
     /** The levels that were needed within the last 10 s, with the time at which each stopped being needed. */
-    private final Map<Integer, Long> left = new HashMap<>();
+    private final Map<Integer, Long> neededUntil = new HashMap<>();
 
-    private final Joining joining = new Joining();
+    private final JoinTracker joining = new JoinTracker();
 
     public RuleNegotiation() {
         this(NEWEST);
@@ -78,13 +78,13 @@ public final class RuleNegotiation {
      * @param live the other live speakers by node; empty before the first contact
      */
     public InForce decide(long now, long joinedAt, Map<String, Peer> live) {
-        remember(now, live);
+        updateNeededLevels(now, live);
         int level = newest;
         for (int one : needed) {
             level = Math.min(level, one);
         }
         long askAgain = NEVER;
-        for (Map.Entry<Integer, Long> one : left.entrySet()) {
+        for (Map.Entry<Integer, Long> one : neededUntil.entrySet()) {
             level = Math.min(level, one.getKey());
             askAgain = Math.min(askAgain, one.getValue() + HOLD_NANOS);
         }
@@ -95,7 +95,7 @@ public final class RuleNegotiation {
         return new InForce(RuleLevel.rules(level), RuleLevel.number(level), askAgain);
     }
 
-    private void remember(long now, Map<String, Peer> live) {
+    private void updateNeededLevels(long now, Map<String, Peer> live) {
         Set<Integer> present = new HashSet<>();
         for (Peer peer : live.values()) {
             int level = RuleLevel.knownBy(peer);
@@ -104,10 +104,10 @@ public final class RuleNegotiation {
             }
         }
         for (int level : needed) {
-            left.put(level, now);
+            neededUntil.put(level, now);
         }
-        left.keySet().removeAll(present);
-        left.values().removeIf(since -> now - since >= HOLD_NANOS);
+        neededUntil.keySet().removeAll(present);
+        neededUntil.values().removeIf(since -> now - since >= HOLD_NANOS);
         needed = present;
     }
 
@@ -115,9 +115,9 @@ public final class RuleNegotiation {
      * Tracks the peers' rule sets while this speaker is new. The lowest one applies, unless a peer is seen to move up:
      * that peer has waited out the 10 s and is followed. Otherwise two new speakers would hold each other back.
      */
-    private static final class Joining {
+    private static final class JoinTracker {
         private final Map<String, Integer> seen = new HashMap<>();
-        private final Set<String> risen = new HashSet<>();
+        private final Set<String> movedUp = new HashSet<>();
         private long joinedAt;
 
         int highest(long joined, Map<String, Peer> live) {
@@ -126,27 +126,27 @@ public final class RuleNegotiation {
                 seen.clear();
             }
             seen.keySet().retainAll(live.keySet());
-            risen.retainAll(seen.keySet());
+            movedUp.retainAll(seen.keySet());
             int lowest = Integer.MAX_VALUE;
             int followed = 0;
             for (Map.Entry<String, Peer> one : live.entrySet()) {
                 int inUse = one.getValue() instanceof Ours ours ? ours.inUse() : 0;
                 lowest = Math.min(lowest, inUse);
-                note(one.getKey(), inUse);
-                if (risen.contains(one.getKey())) {
+                recordRuleSet(one.getKey(), inUse);
+                if (movedUp.contains(one.getKey())) {
                     followed = Math.max(followed, inUse);
                 }
             }
             return Math.max(lowest, followed);
         }
 
-        private void note(String node, int inUse) {
+        private void recordRuleSet(String node, int inUse) {
             int before = seen.getOrDefault(node, inUse);
             seen.put(node, inUse);
             if (inUse > before) {
-                risen.add(node);
+                movedUp.add(node);
             } else if (inUse < before) {
-                risen.remove(node);
+                movedUp.remove(node);
             }
         }
     }

@@ -30,7 +30,7 @@ public enum RuleSet {
         return RuleLevel.rules(RuleLevel.NEWEST);
     }
 
-    /** Whether advertisements' {@code serviceSelectors} apply. */
+    /** Returns whether the {@code serviceSelectors} of advertisements apply. */
     boolean serviceSelectors() {
         return compareTo(CLASSIC_0_16) >= 0;
     }
@@ -45,7 +45,10 @@ public enum RuleSet {
         return compareTo(CLASSIC) >= 0;
     }
 
-    /** A cordoned node ranks behind every node that is not, before preference and hash. It still announces when no other candidate exists. */
+    /**
+     * A cordoned node ranks behind every node that is not, before preference and hash. It still announces when no other
+     * candidate exists.
+     */
     boolean cordonedLast() {
         return compareTo(SET_1) >= 0;
     }

@@ -9,9 +9,6 @@ import java.util.Optional;
 /**
  * The fields that the election uses from a Service that has an IP.
  *
- * @param namespace the Service's namespace
- * @param name the Service's name
- * @param labels the Service's labels
  * @param trafficPolicy {@code spec.externalTrafficPolicy}
  * @param sharesIp whether it has the {@code allow-shared-ip} annotation under either prefix, even with an empty value
  * @param ips {@code status.loadBalancer.ingress[].ip} in order; never empty. The first one determines the hash
@@ -27,7 +24,7 @@ public record ServiceView(
         List<IpAddress> ips,
         Endpoints endpoints,
         Optional<HomeNode> home) {
-    /** {@code spec.externalTrafficPolicy}. */
+    /** The values of {@code spec.externalTrafficPolicy}. */
     public enum TrafficPolicy {
         /** Any node forwards to any endpoint; also when the field is absent. */
         CLUSTER,
@@ -73,7 +70,7 @@ public record ServiceView(
         return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, other, home);
     }
 
-    /** The address whose hash ranks the nodes for all addresses of the Service. */
+    /** Returns the IP whose hash ranks the nodes for all IPs of the Service. */
     public IpAddress rankingIp() {
         return ips.getFirst();
     }

@@ -35,19 +35,19 @@ public final class UnannouncedText {
      *
      * @param placement the pool that contains the Service's IPs, and its advertisements
      */
-    public static String of(ServiceView service, Optional<Placement> placement, Nobody nobody) {
+    public static String of(ServiceView service, Optional<Placement> placement, Nobody decision) {
         for (int items = MAX_ITEMS; ; items--) {
-            String message = new UnannouncedText(service, placement, items).message(nobody);
+            String message = new UnannouncedText(service, placement, items).message(decision);
             if (message.length() <= MAX_LENGTH || items == 0) {
                 return message;
             }
         }
     }
 
-    private String message(Nobody nobody) {
+    private String message(Nobody decision) {
         String ip = "LB IP \"" + service.rankingIp() + "\"";
-        return switch (nobody.reason()) {
-            case NO_CANDIDATE -> "no node can announce " + ip + ": " + exclusions(nobody.excluded());
+        return switch (decision.reason()) {
+            case NO_CANDIDATE -> "no node can announce " + ip + ": " + exclusions(decision.excluded());
             case SHARED_IP_WITH_SERVICE_SELECTOR ->
                 ip + " is not announced: the service has the annotation metallb.io/allow-shared-ip and one of its"
                         + " L2Advertisements has serviceSelectors, so two nodes could announce the same IP; "

@@ -1,6 +1,6 @@
 /**
- * Handles user-supplied strings: parses durations, and escapes and truncates text for logs, Events and conditions. The
- * package is pure and thread-safe, and does not depend on Kubernetes.
+ * Handles user-supplied strings: trims whitespace, parses durations, and escapes and truncates text for logs, Events
+ * and conditions. The package is pure and thread-safe, and does not depend on Kubernetes.
  */
 @NullMarked
 package dev.metallbj.text;

@@ -15,7 +15,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Groups of mixed versions in which speakers come and go, over seeded random histories; everybody sees the same at once. */
+/**
+ * Groups of mixed versions in which speakers come and go, over seeded random histories; everybody sees the same at
+ * once.
+ */
 final class RuleNegotiationHistoryTest {
     private static final int HISTORIES = 300;
     private static final int STEPS = 60;

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** An IP that is in use, with the Services that use it and the rules for sharing it. */
 final class AddressUse {
     private final IpAddress address;
-    // Immutable and replaced: nearly every address has one user.
+    // An immutable list that is replaced on change, because nearly every IP has only one Service.
     private List<Assignment> users = List.of();
-    // Only for a shared IP. With one Service, its own short port list is as fast and needs no memory.
+    // The Service on each port, only for a shared IP. With one Service, its short port list is as fast and needs no
+    // extra memory.
     private @Nullable Map<ServicePort, Assignment> holders;
     private SharingKey sharing = SharingKey.NONE;
     private PoolRange range;
@@ -59,10 +60,10 @@ final class AddressUse {
         users = List.copyOf(more);
         sharing = user.sharing();
         occupied = true;
-        index(user);
+        indexPorts(user);
     }
 
-    /** Removes a user. */
+    /** Removes a Service. */
     void leave(Assignment user) {
         List<Assignment> fewer = new ArrayList<>(users);
         fewer.remove(user);
@@ -84,11 +85,11 @@ final class AddressUse {
         others.set(others.indexOf(old), replacement);
         users = List.copyOf(others);
         if (holders != null) {
-            enterPorts(holders, replacement);
+            addPorts(holders, replacement);
         }
     }
 
-    /** Whether a Service that is not yet here may join: same key, and no port in common. */
+    /** Returns whether another Service may join, which needs the same sharing key and no common port. */
     boolean admits(SharingKey key, List<ServicePort> ports) {
         if (!sharing.sharesWith(key)) {
             return false;
@@ -101,7 +102,9 @@ final class AddressUse {
         return true;
     }
 
-    /** Why the Service may not use the address, or null. One that is the only user may change its own key. */
+    /**
+     * Returns why the Service may not use the IP, or null if it may. The only user of an IP may change its sharing key.
+     */
     @Nullable
     Refusal objection(Applicant applicant) {
         if (!occupied) {
@@ -162,19 +165,19 @@ final class AddressUse {
         return null;
     }
 
-    private void index(Assignment user) {
+    private void indexPorts(Assignment user) {
         if (holders != null) {
-            enterPorts(holders, user);
+            addPorts(holders, user);
         } else if (users.size() > 1) {
             Map<ServicePort, Assignment> all = new HashMap<>();
             for (Assignment each : users) {
-                enterPorts(all, each);
+                addPorts(all, each);
             }
             holders = all;
         }
     }
 
-    private static void enterPorts(Map<ServicePort, Assignment> holders, Assignment user) {
+    private static void addPorts(Map<ServicePort, Assignment> holders, Assignment user) {
         for (ServicePort port : user.ports()) {
             holders.put(port, user);
         }

@@ -36,7 +36,7 @@ public final class Allocator {
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
     private final Map<IpAddress, AddressUse> uses = new HashMap<>();
     private PoolTable pools = new PoolTable(List.of(), Map.of());
-    private Map<IpAddress, String> nodes = Map.of();
+    private Map<IpAddress, String> nodeByIp = Map.of();
 
     /**
      * Replaces all pools. An assignment that still lies in one pool is kept, even if the pool's
@@ -57,10 +57,10 @@ public final class Allocator {
                 release(assignment);
                 lost.add(assignment);
             } else if (!pool.name().equals(assignment.pool())) {
-                rename(assignment, pool.name());
+                changePoolName(assignment, pool.name());
             }
         }
-        moveTo(next);
+        switchTo(next);
         lost.sort(Comparator.comparing(Assignment::service));
         return new PoolChange(true, List.copyOf(lost));
     }
@@ -72,24 +72,24 @@ public final class Allocator {
      * @param newNodes the node name for each IP
      */
     public void setNodes(Map<IpAddress, String> newNodes) {
-        Map<IpAddress, String> before = nodes;
-        nodes = Map.copyOf(newNodes);
+        Map<IpAddress, String> before = nodeByIp;
+        nodeByIp = Map.copyOf(newNodes);
         for (IpAddress address : before.keySet()) {
-            PoolRange range = nodes.containsKey(address) ? null : pools.rangeOf(address);
+            PoolRange range = nodeByIp.containsKey(address) ? null : pools.rangeOf(address);
             if (range != null) {
                 range.bringBack(address);
             }
         }
-        for (IpAddress address : nodes.keySet()) {
+        for (IpAddress address : nodeByIp.keySet()) {
             if (!before.containsKey(address)) {
                 setAside(address);
             }
         }
     }
 
-    /** The node that has this address, if one does. */
+    /** Returns the node that has this IP, if there is one. */
     public Optional<String> nodeOf(IpAddress address) {
-        return Optional.ofNullable(nodes.get(address));
+        return Optional.ofNullable(nodeByIp.get(address));
     }
 
     private void setAside(IpAddress address) {
@@ -100,14 +100,14 @@ public final class Allocator {
         }
     }
 
-    /** Takes exactly these addresses, in this order, in place of those the Service may have. */
+    /** Assigns exactly these IPs, in this order, and releases the Service's previous ones. */
     public Allocation assign(Applicant applicant, List<IpAddress> addresses) {
         AllocatorPool pool = pools.poolOf(addresses);
         if (pool == null) {
             return new Refusal.NotInAnyPool(
                     addresses.stream().map(pools::placeOf).toList());
         }
-        Refusal refusal = objection(applicant, addresses, pool);
+        Refusal refusal = checkAssignment(applicant, addresses, pool);
         if (refusal != null) {
             return refusal;
         }
@@ -120,11 +120,11 @@ public final class Allocator {
         if (old != null) {
             release(old);
         }
-        enter(wanted);
+        addAssignment(wanted);
         return wanted;
     }
 
-    /** Chooses addresses in this pool, also with {@code autoAssign: false}. A Service that has addresses keeps them. */
+    /** Assigns IPs from this pool, even if it has {@code autoAssign: false}. A Service that has IPs keeps them. */
     public Allocation allocateFromPool(Applicant applicant, Families families, String poolName) {
         Assignment present = assignments.get(applicant.service());
         if (present != null) {
@@ -141,10 +141,10 @@ public final class Allocator {
         if (!chosen.isEmpty()) {
             return assign(applicant, chosen);
         }
-        return new Refusal.Exhausted(applicant.service(), List.of(whyNothing(pool, applicant, families)));
+        return new Refusal.Exhausted(applicant.service(), List.of(explainFailure(pool, applicant, families)));
     }
 
-    /** Chooses a pool and addresses in it. A Service that has addresses keeps them. */
+    /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */
     public Allocation allocate(Applicant applicant, Families families) {
         Assignment present = assignments.get(applicant.service());
         if (present != null) {
@@ -158,7 +158,7 @@ public final class Allocator {
         if (!chosen.isEmpty()) {
             return assign(applicant, chosen);
         }
-        return new Refusal.Exhausted(applicant.service(), whyNothing(applicant, families));
+        return new Refusal.Exhausted(applicant.service(), explainFailure(applicant, families));
     }
 
     /** Keeps {@code existing} and adds an address of the other family, from the same pool. */
@@ -172,7 +172,7 @@ public final class Allocator {
         if (chosen == null) {
             PoolReason why = pool.of(missing).isEmpty()
                     ? new PoolReason(poolName, Why.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
-                    : full(pool, applicant, Optional.of(missing), missing);
+                    : explainFull(pool, applicant, Optional.of(missing), missing);
             return new Refusal.Exhausted(applicant.service(), List.of(why));
         }
         return assign(applicant, List.of(existing, chosen));
@@ -191,13 +191,13 @@ public final class Allocator {
         return Optional.ofNullable(assignments.get(service));
     }
 
-    /** The other Services that have this address, in their order. */
+    /** Returns the other Services that use this IP, sorted by namespace and name. */
     public List<ServiceKey> othersWith(IpAddress address, ServiceKey service) {
         AddressUse use = uses.get(address);
         return use == null ? List.of() : use.othersThan(service);
     }
 
-    /** The one pool that may give out all of these addresses, if there is one. */
+    /** Returns the pool that may assign all these IPs, if there is one. */
     public Optional<String> poolOf(List<IpAddress> addresses) {
         return Optional.ofNullable(pools.poolOf(addresses)).map(AllocatorPool::name);
     }
@@ -223,17 +223,15 @@ public final class Allocator {
                 .toList();
     }
 
-    /** All assignments, in no order; a view that is valid until the next change. */
+    /** Returns an unordered view of all assignments, which is valid until the next change. */
     public Collection<Assignment> assignments() {
         return Collections.unmodifiableCollection(assignments.values());
     }
 
-    /** Whether there is any pool at all. */
     public boolean hasPools() {
         return !pools.byName().isEmpty();
     }
 
-    /** Whether there is a pool of this name. */
     public boolean hasPool(String name) {
         return pools.byName(name) != null;
     }
@@ -252,7 +250,7 @@ public final class Allocator {
         return true;
     }
 
-    /** The counters of every pool, by name. O(number of pools). */
+    /** Returns the counters of every pool, by name. Takes O(n) time in the number of pools. */
     public SortedMap<String, PoolCounters> counters() {
         SortedMap<String, PoolCounters> counters = new TreeMap<>();
         for (AllocatorPool pool : pools.byName()) {
@@ -265,7 +263,7 @@ public final class Allocator {
         return pools;
     }
 
-    private @Nullable Refusal objection(Applicant applicant, List<IpAddress> addresses, AllocatorPool pool) {
+    private @Nullable Refusal checkAssignment(Applicant applicant, List<IpAddress> addresses, AllocatorPool pool) {
         Why closed = pool.closedOnRequest(applicant);
         if (closed != null) {
             return new Refusal.PoolNotForThisService(pool.name(), closed, applicant.service());
@@ -313,7 +311,7 @@ public final class Allocator {
         return List.of();
     }
 
-    /** Addresses for exactly these families, IPv4 first; empty if the pool cannot give all of them. */
+    /** Returns IPs of exactly these families, IPv4 first; empty if the pool cannot provide all of them. */
     private static List<IpAddress> choose(AllocatorPool pool, Applicant applicant, Families families) {
         IpAddress v4 = families.needsV4() ? pool.of(IpFamily.IPV4).choose(applicant) : null;
         if (families.needsV4() && v4 == null) {
@@ -329,51 +327,51 @@ public final class Allocator {
         return v6 != null ? List.of(v6) : List.of();
     }
 
-    private List<PoolReason> whyNothing(Applicant applicant, Families families) {
+    private List<PoolReason> explainFailure(Applicant applicant, Families families) {
         List<PoolReason> reasons = new ArrayList<>();
         for (AllocatorPool pool : pools.pinned()) {
-            reasons.add(whyNothingWithoutRequest(pool, applicant, families));
+            reasons.add(explainAutomaticFailure(pool, applicant, families));
         }
         for (AllocatorPool pool : pools.plain()) {
-            reasons.add(whyNothingWithoutRequest(pool, applicant, families));
+            reasons.add(explainAutomaticFailure(pool, applicant, families));
         }
         // A message has room for only a few pools, and those that were tried matter most.
         reasons.sort(Comparator.comparing(reason -> !reason.why().tried()));
         return List.copyOf(reasons);
     }
 
-    private static PoolReason whyNothingWithoutRequest(AllocatorPool pool, Applicant applicant, Families families) {
+    private static PoolReason explainAutomaticFailure(AllocatorPool pool, Applicant applicant, Families families) {
         Why closed = pool.closedWithoutRequest(applicant);
         if (closed != null) {
             return new PoolReason(pool.name(), closed);
         }
         return pool.pool().autoAssign()
-                ? whyNothing(pool, applicant, families)
+                ? explainFailure(pool, applicant, families)
                 : new PoolReason(pool.name(), Why.ONLY_ON_REQUEST);
     }
 
-    private static PoolReason whyNothing(AllocatorPool pool, Applicant applicant, Families families) {
+    private static PoolReason explainFailure(AllocatorPool pool, Applicant applicant, Families families) {
         if (families.attempts().isEmpty()) {
             return new PoolReason(pool.name(), Why.CONTRADICTION);
         }
         boolean v4 = !families.needsV4() || !pool.of(IpFamily.IPV4).isEmpty();
         boolean v6 = !families.needsV6() || !pool.of(IpFamily.IPV6).isEmpty();
         if (families.preferDual() ? v4 || v6 : v4 && v6) {
-            return full(pool, applicant, families);
+            return explainFull(pool, applicant, families);
         }
         IpFamily lacking = v4 ? IpFamily.IPV6 : IpFamily.IPV4;
         return new PoolReason(pool.name(), Why.NO_SUCH_FAMILY, Optional.of(lacking), Optional.empty());
     }
 
-    private static PoolReason full(AllocatorPool pool, Applicant applicant, Families families) {
+    private static PoolReason explainFull(AllocatorPool pool, Applicant applicant, Families families) {
         boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(applicant) == null;
         boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(applicant) == null;
         IpFamily lacking = v4 ? IpFamily.IPV4 : IpFamily.IPV6;
         boolean oneOfTwo = families == Families.DUAL && v4 != v6;
-        return full(pool, applicant, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
+        return explainFull(pool, applicant, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
     }
 
-    private static PoolReason full(
+    private static PoolReason explainFull(
             AllocatorPool pool, Applicant applicant, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
         Refusal conflict = pool.of(lacking).conflict(applicant);
         return new PoolReason(pool.name(), Why.FULL, oneOfTwo, Optional.ofNullable(conflict));
@@ -389,7 +387,7 @@ public final class Allocator {
         return true;
     }
 
-    private void enter(Assignment assignment) {
+    private void addAssignment(Assignment assignment) {
         assignments.put(assignment.service(), assignment);
         for (IpAddress address : assignment.addresses()) {
             AddressUse use = uses.get(address);
@@ -422,7 +420,7 @@ public final class Allocator {
             use.leave(assignment);
             if (wasOccupied && !use.occupied()) {
                 use.range().vacate(use);
-                if (nodes.containsKey(address)) {
+                if (nodeByIp.containsKey(address)) {
                     use.range().setAside(address);
                 }
             }
@@ -437,12 +435,12 @@ public final class Allocator {
     private AllocatorPool poolOf(Assignment assignment) {
         AllocatorPool pool = pools.byName(assignment.pool());
         if (pool == null) {
-            throw new IllegalStateException(assignment.pool() + " is no pool");
+            throw new IllegalStateException(assignment.pool() + " is not a known pool");
         }
         return pool;
     }
 
-    private void rename(Assignment assignment, String pool) {
+    private void changePoolName(Assignment assignment, String pool) {
         Assignment renamed = new Assignment(
                 assignment.service(), pool, assignment.addresses(), assignment.ports(), assignment.sharing());
         assignments.put(assignment.service(), renamed);
@@ -454,7 +452,7 @@ public final class Allocator {
         }
     }
 
-    private void moveTo(PoolTable next) {
+    private void switchTo(PoolTable next) {
         pools = next;
         for (AddressUse use : uses.values()) {
             PoolRange range = next.rangeOf(use.address());
@@ -467,7 +465,7 @@ public final class Allocator {
                 range.occupy(use);
             }
         }
-        nodes.keySet().forEach(this::setAside);
+        nodeByIp.keySet().forEach(this::setAside);
         for (Assignment assignment : assignments.values()) {
             poolOf(assignment).serviceEntered();
         }

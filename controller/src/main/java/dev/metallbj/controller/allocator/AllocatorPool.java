@@ -73,7 +73,7 @@ final class AllocatorPool {
      */
     @Nullable
     Why closedOnRequest(Applicant applicant) {
-        return closed(applicant, !namespaces.isEmpty());
+        return checkServiceAllocation(applicant, !namespaces.isEmpty());
     }
 
     /**
@@ -81,7 +81,7 @@ final class AllocatorPool {
      */
     @Nullable
     Why closedWithoutRequest(Applicant applicant) {
-        return closed(applicant, boundToNamespaces());
+        return checkServiceAllocation(applicant, boundToNamespaces());
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
@@ -89,7 +89,7 @@ final class AllocatorPool {
         return pool.autoAssign() && closedWithoutRequest(applicant) == null;
     }
 
-    private @Nullable Why closed(Applicant applicant, boolean onlyNamespaces) {
+    private @Nullable Why checkServiceAllocation(Applicant applicant, boolean onlyNamespaces) {
         if (pool.serviceAllocation().isEmpty()) {
             return null;
         }

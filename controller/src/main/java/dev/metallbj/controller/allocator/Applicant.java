@@ -6,7 +6,6 @@ import java.util.Map;
 /**
  * The properties of a Service that the allocator needs.
  *
- * @param service the Service's namespace and name
  * @param labels the Service's labels, for {@code serviceAllocation.serviceSelectors}
  * @param ports the Service's ports, without duplicates
  * @param sharing what another Service must match to share the IP

@@ -4,13 +4,12 @@ import dev.metallbj.config.IpAddress;
 import java.util.List;
 
 /**
- * The addresses a Service has. Immutable; may be given to other threads.
+ * The IPs that are assigned to a Service. Immutable and thread-safe.
  *
- * @param service whose they are
- * @param pool the name of the pool that both addresses are in
- * @param addresses one, or two of different families, in the order in which they are written to the status
- * @param ports of the Service when it got them
- * @param sharing of the Service when it got them
+ * @param pool the name of the pool that contains all the IPs
+ * @param addresses one IP, or two of different families, in the order in which they are written to the status
+ * @param ports the Service's ports at the time of the assignment
+ * @param sharing the Service's sharing key at the time of the assignment
  */
 public record Assignment(
         ServiceKey service, String pool, List<IpAddress> addresses, List<ServicePort> ports, SharingKey sharing)

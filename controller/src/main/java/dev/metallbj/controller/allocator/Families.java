@@ -4,17 +4,17 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import java.util.List;
 
-/** Of which address families a Service wants addresses (behaviour 4.1). */
+/** The IP families that a Service needs (behaviour 4.1). */
 public enum Families {
     /** One IPv4 address. */
     IPV4,
     /** One IPv6 address. */
     IPV6,
-    /** One of each, both from one pool, or nothing. */
+    /** One address of each family from the same pool, or none. */
     DUAL,
-    /** As {@link #DUAL} where a pool can give both, otherwise IPv4 alone, otherwise IPv6 alone. */
+    /** Both families if a pool has them, otherwise only IPv4, otherwise only IPv6. */
     PREFER_DUAL_IPV4_FIRST,
-    /** As {@link #DUAL} where a pool can give both, otherwise IPv6 alone, otherwise IPv4 alone. */
+    /** Both families if a pool has them, otherwise only IPv6, otherwise only IPv4. */
     PREFER_DUAL_IPV6_FIRST,
     /**
      * Two cluster IPs with the policy {@code SingleStack}, which Kubernetes rules out. Such a Service keeps two IPs but
@@ -28,12 +28,12 @@ public enum Families {
     private static final List<Families> BOTH_OR_IPV4_OR_IPV6 = List.of(DUAL, IPV4, IPV6);
     private static final List<Families> BOTH_OR_IPV6_OR_IPV4 = List.of(DUAL, IPV6, IPV4);
 
-    /** One address of the family. */
+    /** Returns the value for one address of this family. */
     public static Families only(IpFamily family) {
         return family == IpFamily.IPV4 ? IPV4 : IPV6;
     }
 
-    /** Both families if possible, else one, the primary one ({@code spec.ipFamilies[0]}) first. */
+    /** Returns the value for {@code PreferDualStack} with this primary family ({@code spec.ipFamilies[0]}). */
     public static Families preferDual(IpFamily primary) {
         return primary == IpFamily.IPV4 ? PREFER_DUAL_IPV4_FIRST : PREFER_DUAL_IPV6_FIRST;
     }
@@ -43,7 +43,7 @@ public enum Families {
         return addresses.size() > 1 ? DUAL : only(addresses.getFirst().family());
     }
 
-    /** Whether one family will do where both are not to be had. */
+    /** Returns whether one family is acceptable if both are not available. */
     public boolean preferDual() {
         return this == PREFER_DUAL_IPV4_FIRST || this == PREFER_DUAL_IPV6_FIRST;
     }
@@ -76,7 +76,7 @@ public enum Families {
         return attempts().stream().map(List::of).toList();
     }
 
-    /** Whether an address of this family is of use. */
+    /** Returns whether the Service can use an IP of this family. */
     public boolean wants(IpFamily family) {
         return family == IpFamily.IPV4 ? needsV4() : needsV6();
     }
@@ -86,7 +86,7 @@ public enum Families {
         return needsV4() && needsV6();
     }
 
-    /** Whether both mean addresses of the same families. */
+    /** Returns whether both values cover the same families. */
     public boolean sameAs(Families other) {
         return needsV4() == other.needsV4() && needsV6() == other.needsV6();
     }

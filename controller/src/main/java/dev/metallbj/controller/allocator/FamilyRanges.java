@@ -17,7 +17,7 @@ final class FamilyRanges {
 
     private final AllocatorPool pool;
     private final List<PoolRange> ranges = new ArrayList<>();
-    // By index in the list: a pool may have thousands of entries, most of them used up.
+    // The indexes of the ranges that may have such IPs. A pool can have thousands of entries, most of them full.
     private final BitSet withFree = new BitSet();
     private final BitSet withLastResort = new BitSet();
     private final Map<SharingKey, SharingGroup> groups = new HashMap<>();
@@ -31,7 +31,7 @@ final class FamilyRanges {
             if (range.family() == family) {
                 withFree.set(ranges.size());
                 ranges.add(new PoolRange(this, ranges.size(), range, avoidBuggy));
-                size = size.add(usable(range, avoidBuggy));
+                size = size.add(countUsable(range, avoidBuggy));
             }
         }
     }
@@ -102,12 +102,12 @@ final class FamilyRanges {
         return others == null ? null : others.conflict(applicant);
     }
 
-    /** The address has its first user: it counts as assigned, once, however many share it. */
+    /** Counts an IP that has got its first Service. A shared IP counts once. */
     void entered() {
         inUse++;
     }
 
-    /** The address has lost its last user. */
+    /** Stops counting an IP that has lost its last Service. */
     void left() {
         inUse--;
     }
@@ -163,7 +163,7 @@ final class FamilyRanges {
     }
 
     // IpRange.size() saturates, and a saturated size minus what is in use would be wrong.
-    private static BigInteger usable(IpRange range, boolean avoidBuggy) {
+    private static BigInteger countUsable(IpRange range, boolean avoidBuggy) {
         return new BigInteger(1, range.last().toBytes())
                 .subtract(new BigInteger(1, range.first().toBytes()))
                 .add(BigInteger.ONE)

@@ -7,16 +7,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The free addresses of one range, as intervals that do not touch each other. Every operation costs O(log n) in the
- * number of intervals, which is at most one more than the number of addresses taken; the size of the range costs
- * nothing.
+ * Stores the free IPs of one range as non-adjacent intervals. Every operation takes O(log n) time in the number of
+ * intervals, which is at most one more than the number of IPs in use. The size of the range does not matter.
  */
 final class FreeIntervals {
     private final IpRange range;
     private final boolean avoidBuggy;
     private final TreeMap<IpAddress, IpAddress> lastByFirst = new TreeMap<>();
 
-    /** All of the range is free; with {@code avoidBuggy} IPv4 addresses that end in .0 or .255 are never given out. */
+    /** Starts with the whole range free. With {@code avoidBuggy}, IPv4 addresses that end in .0 or .255 are skipped. */
     FreeIntervals(IpRange range, boolean avoidBuggy) {
         this.range = range;
         this.avoidBuggy = avoidBuggy;
@@ -44,7 +43,7 @@ final class FreeIntervals {
         return lastByFirst.isEmpty();
     }
 
-    /** The address, which is free, no longer is. */
+    /** Marks a free IP as used. */
     void take(IpAddress address) {
         Map.Entry<IpAddress, IpAddress> around = lastByFirst.floorEntry(address);
         if (around == null || around.getValue().compareTo(address) < 0) {
@@ -62,7 +61,7 @@ final class FreeIntervals {
         }
     }
 
-    /** The address, which was taken, is free again. */
+    /** Marks a used IP as free. */
     void free(IpAddress address) {
         IpAddress first = address;
         IpAddress last = address;
@@ -81,7 +80,7 @@ final class FreeIntervals {
         lastByFirst.put(first, last);
     }
 
-    /** First to last address of each interval, ascending. */
+    /** Returns the last IP of each interval by its first IP, in ascending order. */
     Map<IpAddress, IpAddress> intervals() {
         return lastByFirst;
     }

@@ -12,7 +12,7 @@ import dev.metallbj.config.Pool;
  * @param services the number of Services with IPs from this pool
  */
 public record PoolCounters(long assignedIpv4, long assignedIpv6, long availableIpv4, long availableIpv6, int services) {
-    /** Addresses of both families that the pool may give out or has given out. */
+    /** Returns the number of usable IPv4 addresses, both assigned and free. */
     public long totalIpv4() {
         return Pool.saturatingAdd(assignedIpv4, availableIpv4);
     }

@@ -15,10 +15,10 @@ final class PoolRange {
     private NavigableSet<IpAddress> lastResort = Collections.emptyNavigableSet();
 
     /**
-     * A range of which nothing is in use.
+     * Creates a range in which all IPs are free.
      *
      * @param owner the pool's ranges of this family
-     * @param index the position among them; lower is used up first
+     * @param index the position among them; ranges with a lower index are used first
      */
     PoolRange(FamilyRanges owner, int index, IpRange range, boolean avoidBuggy) {
         this.owner = owner;
@@ -44,12 +44,12 @@ final class PoolRange {
         return free;
     }
 
-    /** Free addresses that are given out only when there are no others. */
+    /** Returns the free IPs that are assigned only if there are no others, because they belong to nodes. */
     NavigableSet<IpAddress> lastResort() {
         return lastResort;
     }
 
-    /** The address, which is free, becomes a last resort. */
+    /** Makes a free IP a last resort. */
     void setAside(IpAddress address) {
         free.take(address);
         if (lastResort.isEmpty()) {
@@ -59,7 +59,7 @@ final class PoolRange {
         owner.setAside(this);
     }
 
-    /** The address, if it is a last resort, is like all others again. */
+    /** Makes a last-resort IP an ordinary free IP again. Does nothing for other IPs. */
     void bringBack(IpAddress address) {
         if (lastResort.contains(address)) {
             lastResort.remove(address);

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The pools of one configuration: by name, by address, and in the order in which they are tried. */
+/** Indexes the pools of one configuration by name, by IP, and in the order in which they are tried. */
 final class PoolTable {
     private static final Comparator<AllocatorPool> BY_NAME = Comparator.comparing(AllocatorPool::name);
 
@@ -38,7 +38,7 @@ final class PoolTable {
     };
 
     private final TreeMap<String, AllocatorPool> byName = new TreeMap<>();
-    // By first address, one map a family: an IPv4 address lies numerically inside ::/0.
+    // The ranges by first address. Each family has its own map, because IPv4 addresses lie numerically inside ::/0.
     private final TreeMap<IpAddress, PoolRange> v4 = new TreeMap<>();
     private final TreeMap<IpAddress, PoolRange> v6 = new TreeMap<>();
     private final List<AllocatorPool> pinned = new ArrayList<>();
@@ -65,7 +65,7 @@ final class PoolTable {
         return byName.get(name);
     }
 
-    /** All names, in their order. */
+    /** Returns the sorted names of all pools. */
     List<String> names() {
         return List.copyOf(byName.keySet());
     }
@@ -74,7 +74,7 @@ final class PoolTable {
         return byName.values();
     }
 
-    /** The pools with a {@code serviceAllocation}, in the order in which they are tried. */
+    /** Returns the pools with a {@code serviceAllocation}, in the order in which they are tried. */
     List<AllocatorPool> pinned() {
         return pinned;
     }
@@ -84,7 +84,7 @@ final class PoolTable {
         return plain;
     }
 
-    /** The range that may give out this address, or null. */
+    /** Returns the range that may assign this IP, or null. */
     @Nullable
     PoolRange rangeOf(IpAddress address) {
         Map.Entry<IpAddress, PoolRange> below = of(address.family()).floorEntry(address);
@@ -97,7 +97,7 @@ final class PoolTable {
         return avoided ? null : range;
     }
 
-    /** Where the address lies, for people. */
+    /** Returns the pool that contains the IP, for error messages. */
     Refusal.Place placeOf(IpAddress address) {
         Map.Entry<IpAddress, PoolRange> below = of(address.family()).floorEntry(address);
         if (below == null || !below.getValue().contains(address)) {
@@ -107,7 +107,7 @@ final class PoolTable {
         return new Refusal.Place(address, Optional.of(pool), rangeOf(address) == null);
     }
 
-    /** The one pool that may give out all of these, or null. */
+    /** Returns the pool that may assign all these IPs, or null. */
     @Nullable
     AllocatorPool poolOf(List<IpAddress> addresses) {
         AllocatorPool pool = null;
@@ -121,16 +121,16 @@ final class PoolTable {
         return pool;
     }
 
-    /** Whether Services would fare the same with the other table. */
+    /** Returns whether the other table has the same pools, reserved for the same namespaces. */
     boolean isLike(PoolTable other) {
         if (byName.size() != other.byName.size()) {
             return false;
         }
         for (AllocatorPool pool : byName.values()) {
-            AllocatorPool twin = other.byName(pool.name());
-            if (twin == null
-                    || !twin.pool().equals(pool.pool())
-                    || !twin.namespaces().equals(pool.namespaces())) {
+            AllocatorPool counterpart = other.byName(pool.name());
+            if (counterpart == null
+                    || !counterpart.pool().equals(pool.pool())
+                    || !counterpart.namespaces().equals(pool.namespaces())) {
                 return false;
             }
         }

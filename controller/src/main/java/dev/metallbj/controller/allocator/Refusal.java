@@ -19,9 +19,9 @@ public sealed interface Refusal extends Allocation {
     String message();
 
     /**
-     * No single pool may give out all of the addresses.
+     * No single pool may assign all the IPs.
      *
-     * @param places where each of them lies
+     * @param places the pool of each IP
      */
     record NotInAnyPool(List<Place> places) implements Refusal {
         @Override
@@ -31,10 +31,10 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * Where an address lies.
+     * An IP and the pool that contains it.
      *
-     * @param pool the name of the pool that contains it, if one does
-     * @param avoided whether that pool never gives it out, because of {@code avoidBuggyIPs}
+     * @param pool the pool's name; empty if the IP is in no pool
+     * @param avoided whether the pool excludes the IP because of {@code avoidBuggyIPs}
      */
     record Place(IpAddress address, Optional<String> pool, boolean avoided) {}
 
@@ -54,7 +54,7 @@ public sealed interface Refusal extends Allocation {
         }
     }
 
-    /** A Service has at most two addresses. */
+    /** The request has more than two IPs. */
     record MoreThanTwo(List<IpAddress> addresses) implements Refusal {
         @Override
         public String message() {
@@ -63,11 +63,11 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * Others have the address and do not share it with this Service.
+     * Other Services use the IP and do not share it with this Service.
      *
-     * @param users in the order of their names, at least one
-     * @param theirs with whom they share it
-     * @param own with whom this Service would
+     * @param users those Services, sorted; never empty
+     * @param theirs their sharing key
+     * @param own this Service's sharing key
      */
     record AddressInUse(
             ServiceKey service, IpAddress address, List<ServiceKey> users, SharingKey theirs, SharingKey own)
@@ -80,10 +80,10 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * The address could be shared, but its present {@code user} has one of the ports.
+     * The IP could be shared, but {@code user} already uses one of the Service's ports on it.
      *
-     * @param port the first of the Service's that is taken
-     * @param more how many others of its ports are taken on this address
+     * @param port the first conflicting port
+     * @param more the number of further conflicting ports
      */
     record PortInUse(IpAddress address, ServicePort port, ServiceKey user, int more) implements Refusal {
         @Override
@@ -93,9 +93,9 @@ public sealed interface Refusal extends Allocation {
     }
 
     /**
-     * There is no pool of that name.
+     * The requested pool does not exist.
      *
-     * @param known the names there are, in their order
+     * @param known the sorted names of the existing pools
      */
     record UnknownPool(String pool, List<String> known) implements Refusal {
         @Override
@@ -125,7 +125,7 @@ public sealed interface Refusal extends Allocation {
             return Texts.exhausted(service, pools);
         }
 
-        /** Whether any pool was open to the Service. */
+        /** Returns whether the Service was allowed to use any pool. */
         public boolean anyTried() {
             return pools.stream().anyMatch(reason -> reason.why().tried());
         }
@@ -138,7 +138,7 @@ public sealed interface Refusal extends Allocation {
      * @param conflict what prevents the Service from sharing an IP of the pool under its key
      */
     record PoolReason(String pool, Why why, Optional<IpFamily> lacking, Optional<Refusal> conflict) {
-        /** A reason without particulars. */
+        /** Creates a reason without details. */
         public PoolReason(String pool, Why why) {
             this(pool, why, Optional.empty(), Optional.empty());
         }
@@ -146,20 +146,20 @@ public sealed interface Refusal extends Allocation {
 
     /** The reasons for which a pool is unsuitable. */
     enum Why {
-        /** Every address is taken, and none of them can be shared. */
+        /** Every IP is in use, and the Service can share none of them. */
         FULL,
-        /** It has no address of a family that the Service needs. */
+        /** The pool has no addresses of a family that the Service needs. */
         NO_SUCH_FAMILY,
-        /** Its {@code serviceAllocation} is for other namespaces. */
+        /** The pool's {@code serviceAllocation} does not allow the Service's namespace. */
         NOT_FOR_NAMESPACE,
         /** None of the {@code serviceSelectors} of its {@code serviceAllocation} matches the Service. */
         NOT_SELECTED,
-        /** {@code autoAssign: false}: only on request. */
+        /** The pool has {@code autoAssign: false}, and the Service does not request it. */
         ONLY_ON_REQUEST,
-        /** Two cluster IPs with {@code ipFamilyPolicy: SingleStack}. */
+        /** The Service has two cluster IPs but {@code ipFamilyPolicy: SingleStack}. */
         CONTRADICTION;
 
-        /** Whether the pool was open to the Service. */
+        /** Returns whether the Service was allowed to use the pool. */
         public boolean tried() {
             return this == FULL || this == NO_SUCH_FAMILY;
         }

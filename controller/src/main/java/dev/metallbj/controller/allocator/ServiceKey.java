@@ -1,6 +1,6 @@
 package dev.metallbj.controller.allocator;
 
-/** The name of a Service in its namespace; ordered by namespace, then name. */
+/** Identifies a Service. Keys sort by namespace and then by name. */
 public record ServiceKey(String namespace, String name) implements Comparable<ServiceKey> {
     @Override
     public int compareTo(ServiceKey other) {
@@ -8,7 +8,7 @@ public record ServiceKey(String namespace, String name) implements Comparable<Se
         return order != 0 ? order : name.compareTo(other.name);
     }
 
-    /** {@code namespace/name}, as messages show it. */
+    /** Returns {@code namespace/name}. */
     @Override
     public String toString() {
         return namespace + "/" + name;

@@ -7,7 +7,7 @@ package dev.metallbj.controller.allocator;
  * @param port 1 to 65535
  */
 public record ServicePort(String protocol, int port) {
-    /** {@code TCP/80}, as messages show it. */
+    /** Returns the form used in messages, such as {@code TCP/80}. */
     @Override
     public String toString() {
         return protocol + "/" + port;

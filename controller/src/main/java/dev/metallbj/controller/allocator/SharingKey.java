@@ -8,10 +8,10 @@ package dev.metallbj.controller.allocator;
  *     of its endpoints can then serve the IP; empty for {@code Cluster}
  */
 public record SharingKey(String key, String backend) {
-    /** Of a Service that does not share. */
+    /** The key of a Service that does not share its IP. */
     public static final SharingKey NONE = new SharingKey("", "");
 
-    /** Whether Services with these two keys may be on one address, as long as their ports differ. */
+    /** Returns whether Services with these two keys may share an IP, provided that their ports differ. */
     public boolean sharesWith(SharingKey other) {
         return !key.isEmpty() && equals(other);
     }

@@ -16,9 +16,9 @@ import java.util.List;
  */
 final class Texts {
     // An Event has room for 1,024 characters. A name can take 253, and more text surrounds the list.
-    private static final int ROOM = 600;
+    private static final int MAX_LIST_LENGTH = 600;
 
-    private static final int NAMED_POOLS = 5;
+    private static final int MAX_LISTED_POOLS = 5;
 
     private Texts() {}
 
@@ -27,7 +27,7 @@ final class Texts {
         int length = -1;
         for (ServiceKey service : services) {
             String name = service.toString();
-            if (length + name.length() > ROOM / 2) {
+            if (length + name.length() > MAX_LIST_LENGTH / 2) {
                 break;
             }
             first.add(name);
@@ -47,24 +47,24 @@ final class Texts {
     static String notInAnyPool(List<Place> places) {
         List<IpAddress> addresses = new ArrayList<>();
         List<String> where = new ArrayList<>();
-        boolean allSomewhere = true;
+        boolean allInPools = true;
         for (Place place : places) {
             addresses.add(place.address());
-            where.add(where(place));
-            allSomewhere &= place.pool().isPresent() && !place.avoided();
+            where.add(describeLocation(place));
+            allInPools &= place.pool().isPresent() && !place.avoided();
         }
         return Truncation.quoteAll(addresses) + " is not allowed in config: " + String.join(", ", where)
-                + (allSomewhere ? "; all addresses of a service must be from one pool" : "");
+                + (allInPools ? "; all addresses of a service must be from one pool" : "");
     }
 
-    private static String where(Place place) {
+    private static String describeLocation(Place place) {
         return place.pool()
                 .map(pool -> place.address() + " is in the pool \"" + pool + "\""
                         + (place.avoided() ? ", which excludes it because avoidBuggyIPs is set" : ""))
                 .orElse(place.address() + " is not in any pool");
     }
 
-    /** Why a pool's {@code serviceAllocation} keeps a Service of this namespace out. */
+    /** Explains why a pool's {@code serviceAllocation} excludes a Service of this namespace. */
     static String closed(Why why, String namespace) {
         return why == Why.NOT_FOR_NAMESPACE
                 ? "its serviceAllocation does not allow the namespace \"" + namespace + "\""
@@ -86,18 +86,18 @@ final class Texts {
             return shared
                     + ", but this service has the key "
                     + Truncation.quote(own.key())
-                    + (plain(own.key()).equals(plain(theirs.key()))
+                    + (normalize(own.key()).equals(normalize(theirs.key()))
                             ? ", which looks the same but contains different characters"
                             : "");
         }
-        return shared + " by services with " + policy(theirs) + ", but this service has " + policy(own);
+        return shared + " by services with " + describePolicy(theirs) + ", but this service has " + describePolicy(own);
     }
 
-    private static String plain(String key) {
+    private static String normalize(String key) {
         return ForeignCharacter.replaceAll(Blanks.trim(key));
     }
 
-    private static String policy(SharingKey key) {
+    private static String describePolicy(SharingKey key) {
         return key.backend().isEmpty()
                 ? "externalTrafficPolicy Cluster"
                 : "externalTrafficPolicy Local and the selector " + Truncation.quote(key.backend());
@@ -118,7 +118,7 @@ final class Texts {
 
     static String known(List<String> pools) {
         List<String> first =
-                pools.stream().limit(NAMED_POOLS).map(Truncation::quote).toList();
+                pools.stream().limit(MAX_LISTED_POOLS).map(Truncation::quote).toList();
         return (pools.size() == 1 ? "the only pool is " : "the pools are ")
                 + Truncation.list(first, pools.size(), ", ");
     }
@@ -129,8 +129,8 @@ final class Texts {
         }
         StringBuilder text = new StringBuilder("no available IPs");
         for (int i = 0; i < pools.size(); i++) {
-            String reason = reason(service, pools.get(i));
-            if (i > 0 && text.length() + reason.length() > ROOM) {
+            String reason = describeReason(service, pools.get(i));
+            if (i > 0 && text.length() + reason.length() > MAX_LIST_LENGTH) {
                 text.append("; and ").append(pools.size() - i).append(" more pools");
                 break;
             }
@@ -139,7 +139,7 @@ final class Texts {
         return help(pools).appendTo(text.toString());
     }
 
-    private static String reason(ServiceKey service, PoolReason reason) {
+    private static String describeReason(ServiceKey service, PoolReason reason) {
         String pool = "\"" + reason.pool() + "\"";
         return switch (reason.why()) {
             case FULL ->
@@ -148,7 +148,7 @@ final class Texts {
                                 .map(family -> ", where no " + family + " address is free")
                                 .orElse("")
                         + reason.conflict()
-                                .map(conflict -> " (" + inTheWay(conflict) + ")")
+                                .map(conflict -> " (" + describeConflict(conflict) + ")")
                                 .orElse("");
             case NO_SUCH_FAMILY ->
                 "no IP left in the pool " + pool
@@ -165,7 +165,7 @@ final class Texts {
         };
     }
 
-    private static String inTheWay(Refusal conflict) {
+    private static String describeConflict(Refusal conflict) {
         return conflict instanceof Refusal.AddressInUse other
                 ? difference(other.address(), other.theirs(), other.own())
                 : conflict.message();

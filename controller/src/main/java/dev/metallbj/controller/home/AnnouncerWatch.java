@@ -27,10 +27,10 @@ import java.util.function.Consumer;
  * entry, and the combined result is computed on demand.
  */
 final class AnnouncerWatch implements AutoCloseable {
-    /** In every set of labels that the chart gives them. */
-    private static final String SPEAKERS = "app.kubernetes.io/component=speaker";
+    /** The chart always puts this label on the speaker Pods. */
+    private static final String SPEAKER_SELECTOR = "app.kubernetes.io/component=speaker";
 
-    private static final String WITHOUT =
+    private static final String EFFECT_IF_FORBIDDEN =
             "the first node to announce an IP becomes its home node, regardless of how many IPs that node"
                     + " already has";
 
@@ -47,12 +47,12 @@ final class AnnouncerWatch implements AutoCloseable {
 
     private final Set<String> notReady = ConcurrentHashMap.newKeySet();
 
-    /** Of the ready Pods, by the Pods' keys. */
-    private final Map<String, String> speaking = new ConcurrentHashMap<>();
+    /** The node of each ready Pod, by the Pod's key. */
+    private final Map<String, String> readyPods = new ConcurrentHashMap<>();
 
     private final AtomicBoolean changed = new AtomicBoolean(true);
-    // From here on: guarded by this.
-    private List<L2Advertisement> inForce = List.of();
+    // The remaining fields are guarded by this object's monitor.
+    private List<L2Advertisement> validAdvertisements = List.of();
     private Announcers last = new Announcers(Map.of(), Set.of(), List.of());
 
     /**
@@ -68,20 +68,20 @@ final class AnnouncerWatch implements AutoCloseable {
         // The client deserializes watch events into the class that is registered for their kind.
         client.getKubernetesSerialization().registerKubernetesResource(SpeakerPod.class);
         podWatch = new Informers(client);
-        speakerPods = Selection.in(namespace, SpeakerPod.class).with(SPEAKERS);
+        speakerPods = Selection.in(namespace, SpeakerPod.class).with(SPEAKER_SELECTOR);
         pods = podWatch.add(speakerPods, SpeakerPod::trim, this::podChanged);
         advertisementWatch = new Informers(client);
         allAdvertisements = Selection.in(namespace, dev.metallbj.crd.L2Advertisement.class);
         advertisements = advertisementWatch.add(allAdvertisements, this::advertisementChanged);
     }
 
-    /** Begins to watch; returns at once. */
-    void start(WatchRights rights) {
-        rights.whenGranted(speakerPods, WITHOUT, podWatch::start);
-        rights.whenGranted(allAdvertisements, WITHOUT, advertisementWatch::start);
+    /** Starts the watches and returns at once. */
+    void start(WatchRights permissions) {
+        permissions.whenGranted(speakerPods, EFFECT_IF_FORBIDDEN, podWatch::start);
+        permissions.whenGranted(allAdvertisements, EFFECT_IF_FORBIDDEN, advertisementWatch::start);
     }
 
-    /** A Node is another one; on the client's thread. */
+    /** Handles a change of a Node. Runs on the client's thread. */
     void nodeChanged(Change<Node> change) {
         if (change.kind() == Change.Kind.DELETED) {
             nodes.remove(change.key());
@@ -96,19 +96,19 @@ final class AnnouncerWatch implements AutoCloseable {
             notReady.remove(change.key());
         }
         NodeFacts now = facts(change);
-        if (!now.equals(nodes.put(change.key(), now))) { // a heartbeat changes nothing
+        if (!now.equals(nodes.put(change.key(), now))) { // Ignore heartbeats.
             changed.set(true);
         }
     }
 
-    /** As last seen; empty as long as something of it has not been read, or may not be. Any thread. */
+    /** Returns the current state; empty while a cache is not synced or RBAC forbids its watch. Any thread. */
     synchronized Optional<Announcers> now() {
         if (!pods.synced() || !advertisements.synced()) {
             return Optional.empty();
         }
         if (changed.compareAndSet(true, false)) {
             readAdvertisements();
-            last = new Announcers(nodes, Set.copyOf(speaking.values()), inForce);
+            last = new Announcers(nodes, Set.copyOf(readyPods.values()), validAdvertisements);
         }
         return Optional.of(last);
     }
@@ -118,7 +118,7 @@ final class AnnouncerWatch implements AutoCloseable {
      * labels, so this returns true. Any thread.
      */
     boolean mayHaveReadySpeaker(String node) {
-        return speaking.isEmpty() || speaking.containsValue(node);
+        return readyPods.isEmpty() || readyPods.containsValue(node);
     }
 
     /** Returns whether the Node's Ready condition is False or Unknown. Any thread. */
@@ -131,12 +131,12 @@ final class AnnouncerWatch implements AutoCloseable {
         return !olderPods.isEmpty();
     }
 
-    /** Of every node that is known. Any thread. */
+    /** Returns the names of all known nodes. Any thread. */
     Set<String> nodeNames() {
         return nodes.keySet();
     }
 
-    /** Every speaker's Pod that is bound to a node, as last seen. Any thread. */
+    /** Visits every speaker Pod that is bound to a node. Any thread. */
     void forEachPod(Consumer<SpeakerInfo> reader) {
         pods.forEach(pod -> {
             if (!pod.node().isEmpty()) {
@@ -151,17 +151,17 @@ final class AnnouncerWatch implements AutoCloseable {
         });
     }
 
-    /** The same as long as no Pod and no advertisement has come, changed or gone. Any thread. */
+    /** Returns a counter that changes whenever a speaker Pod or an advertisement changes. Any thread. */
     long changes() {
         return pods.changes() + advertisements.changes();
     }
 
-    /** Some that cannot be used leave the last good ones in force, as with the speakers. */
+    /** Keeps the last valid advertisements while any is invalid, as the speakers do. */
     private void readAdvertisements() {
         List<dev.metallbj.crd.L2Advertisement> objects = new ArrayList<>(advertisements.size());
         advertisements.forEach(objects::add);
         if (ConfigParser.parse(List.of(), objects) instanceof ParsedConfig.Valid valid) {
-            inForce = valid.config().advertisements();
+            validAdvertisements = valid.config().advertisements();
         }
     }
 
@@ -169,7 +169,7 @@ final class AnnouncerWatch implements AutoCloseable {
         boolean isReady =
                 change.kind() != Change.Kind.DELETED && change.object().isReady();
         String node = change.object().node();
-        String before = isReady ? speaking.put(change.key(), node) : speaking.remove(change.key());
+        String before = isReady ? readyPods.put(change.key(), node) : readyPods.remove(change.key());
         boolean isOlder = change.kind() != Change.Kind.DELETED
                 && SpeakerVersions.needsAnnotation(change.object().version());
         boolean versionChanged = isOlder ? olderPods.add(change.key()) : olderPods.remove(change.key());

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The processors that the speakers' image is made for. Pure.
+ * The CPU architectures that the speaker image supports. Pure.
  *
- * @param made as in the label {@code kubernetes.io/arch}; none = nothing is known
+ * @param made values of the label {@code kubernetes.io/arch}; empty if unknown
  */
 public record ImageProcessors(List<String> made) {
-    private static final String SYSTEM = "kubernetes.io/os";
+    private static final String OS_LABEL = "kubernetes.io/os";
 
     /** The speaker Pods are scheduled by this label, so it counts instead of {@code status.nodeInfo}. */
-    private static final String PROCESSOR = "kubernetes.io/arch";
+    private static final String ARCH_LABEL = "kubernetes.io/arch";
 
     public ImageProcessors {
         made = List.copyOf(made);
@@ -26,25 +26,25 @@ public record ImageProcessors(List<String> made) {
      * @param labels the node's labels
      */
     public Optional<String> missing(Map<String, String> labels) {
-        if (made.isEmpty() || !"linux".equals(labels.get(SYSTEM))) {
+        if (made.isEmpty() || !"linux".equals(labels.get(OS_LABEL))) {
             return Optional.empty();
         }
-        return Optional.of(labels.getOrDefault(PROCESSOR, "")).filter(processor -> !made.contains(processor));
+        return Optional.of(labels.getOrDefault(ARCH_LABEL, "")).filter(architecture -> !made.contains(architecture));
     }
 
-    /** Why no speaker runs on a node with this processor. */
-    public String cause(String processor) {
+    /** Explains why no speaker runs on a node with this architecture. */
+    public String cause(String architecture) {
         return "the image is built for "
                 + String.join(", ", made)
                 + ", but the node "
-                + (processor.isEmpty()
-                        ? "has no label " + PROCESSOR
-                        : "has the CPU architecture " + processor + " (label " + PROCESSOR + ")");
+                + (architecture.isEmpty()
+                        ? "has no label " + ARCH_LABEL
+                        : "has the CPU architecture " + architecture + " (label " + ARCH_LABEL + ")");
     }
 
     /** Returns the suggested fix. */
-    public String remedy(String processor) {
-        return processor.isEmpty()
+    public String remedy(String architecture) {
+        return architecture.isEmpty()
                 ? "Restart the node's kubelet, which sets the label"
                 : "Build an image on a node of that architecture with \"make image\", push it, and"
                         + " set the chart value image.repository to its repository; if your nodes have"

@@ -22,70 +22,70 @@ public final class NodesWithoutImage {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodesWithoutImage.class);
 
-    private final ImageProcessors processors;
+    private final ImageProcessors architectures;
     private final BiConsumer<String, String> warning;
-    /** The labels of the nodes that have no image, by the nodes' names; empty = no label. */
-    private final Map<String, String> found = new HashMap<>();
+    /** The architecture of each node that has no image, by node name. It is empty if the node lacks the label. */
+    private final Map<String, String> unsupportedNodes = new HashMap<>();
 
-    private final Set<String> said = new HashSet<>();
-    private boolean leads;
+    private final Set<String> reported = new HashSet<>();
+    private boolean isLeader;
 
-    /** @param made the supported CPU architectures; if empty, no Event is emitted */
-    public NodesWithoutImage(List<String> made, EventRecorder events) {
+    /** @param supported the supported CPU architectures; if empty, no Event is emitted */
+    public NodesWithoutImage(List<String> supported, EventRecorder events) {
         this(
-                made,
+                supported,
                 (node, message) -> events.record(
                         ObjectRef.node(node), EventRecorder.Type.WARNING, "NoImageForProcessor", message));
     }
 
     /** @param warning receives a node's name and the Event's message; must not block */
-    NodesWithoutImage(List<String> made, BiConsumer<String, String> warning) {
-        this.processors = new ImageProcessors(made);
+    NodesWithoutImage(List<String> supported, BiConsumer<String, String> warning) {
+        this.architectures = new ImageProcessors(supported);
         this.warning = warning;
     }
 
     /** Must be called for every change of a Node. */
     public synchronized void nodeChanged(Change<Node> change) {
         String node = change.key();
-        Optional<String> processor =
+        Optional<String> architecture =
                 change.kind() == Change.Kind.DELETED ? Optional.empty() : withoutImage(change.object());
-        if (processor.isEmpty()) {
-            found.remove(node);
-            said.remove(node);
-        } else if (!processor.get().equals(found.put(node, processor.get()))) {
-            said.remove(node);
-            emitEvent(node, processor.get());
+        if (architecture.isEmpty()) {
+            unsupportedNodes.remove(node);
+            reported.remove(node);
+        } else if (!architecture.get().equals(unsupportedNodes.put(node, architecture.get()))) {
+            reported.remove(node);
+            emitEvent(node, architecture.get());
         }
     }
 
-    /** This controller leads. */
+    /** Starts to emit Events. Call this when the controller becomes the leader. */
     public synchronized void begun() {
-        leads = true;
-        found.forEach(this::emitEvent);
+        isLeader = true;
+        unsupportedNodes.forEach(this::emitEvent);
     }
 
-    /** It does no more. */
+    /** Stops emitting Events. */
     public synchronized void ended() {
-        leads = false;
+        isLeader = false;
     }
 
     private Optional<String> withoutImage(Node node) {
         Map<String, String> labels = node.getMetadata().getLabels();
-        return labels == null ? Optional.empty() : processors.missing(labels);
+        return labels == null ? Optional.empty() : architectures.missing(labels);
     }
 
-    private void emitEvent(String node, String processor) {
-        if (!leads || !said.add(node)) {
+    private void emitEvent(String node, String architecture) {
+        if (!isLeader || !reported.add(node)) {
             return;
         }
         String message = "No speaker runs on this node, so it announces no IPs: "
-                + processors.cause(processor)
+                + architectures.cause(architecture)
                 + ". "
-                + processors.remedy(processor);
+                + architectures.remedy(architecture);
         LOG.atWarn()
                 .addKeyValue("event", "noImageForProcessor")
                 .addKeyValue("node", node)
-                .addKeyValue("processor", processor)
+                .addKeyValue("processor", architecture)
                 .log(message);
         warning.accept(node, message);
     }

@@ -21,13 +21,13 @@ import java.util.function.Consumer;
  * the home node (behaviour 1.4).
  */
 final class SpeakerStateWatch implements AutoCloseable {
-    private static final String SPEAKERS = "metallb.io/component-type=speaker";
+    private static final String SPEAKER_SELECTOR = "metallb.io/component-type=speaker";
 
     private final Selection<ConfigurationState> states;
     private final Informers watch;
     private final ObjectCache<ConfigurationState> cache;
     private final Consumer<String> listener;
-    /** By the name of the object; only those that name any. */
+    /** The list of Services in each object that has one, by object name. */
     private final Map<String, String> messages = new ConcurrentHashMap<>();
 
     /** The names of the objects whose speaker version needs the home annotation. */
@@ -42,21 +42,22 @@ final class SpeakerStateWatch implements AutoCloseable {
      */
     SpeakerStateWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
-        states = Selection.in(namespace, ConfigurationState.class).with(SPEAKERS);
+        states = Selection.in(namespace, ConfigurationState.class).with(SPEAKER_SELECTOR);
         watch = new Informers(client);
         cache = watch.add(states, SpeakerStateWatch::trim, this::stateChanged);
     }
 
-    /** Begins to watch; returns at once. */
-    void start(WatchRights rights) {
-        rights.whenGranted(states, "home nodes are not updated when other nodes take over their IPs", watch::start);
+    /** Starts the watch and returns at once. */
+    void start(WatchRights permissions) {
+        permissions.whenGranted(
+                states, "home nodes are not updated when other nodes take over their IPs", watch::start);
     }
 
     ObjectCache<ConfigurationState> cache() {
         return cache;
     }
 
-    /** Names of the objects that name any Service. Any thread. */
+    /** Returns the names of the objects that list any Service. Any thread. */
     Set<String> objects() {
         return Set.copyOf(messages.keySet());
     }
@@ -66,7 +67,7 @@ final class SpeakerStateWatch implements AutoCloseable {
         return Set.copyOf(older);
     }
 
-    /** The Services that this object names now, in its order. Any thread. */
+    /** Returns the Services that this object lists, in order. Any thread. */
     Set<ServiceKey> of(String object) {
         Set<ServiceKey> services = new LinkedHashSet<>();
         for (String name : messages.getOrDefault(object, "").split(ServicesAwayFromHome.SEPARATOR, -1)) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * that RBAC forbids is skipped and logged once.
  */
 public final class SpeakerWatch implements AutoCloseable {
-    /** Of the speakers' ConfigurationStates; the node's name follows. */
+    /** The name of a speaker's ConfigurationState is this prefix followed by the node name. */
     private static final String PREFIX = Component.speaker("").name();
 
     private final AnnouncerWatch announcers;
@@ -44,13 +44,13 @@ public final class SpeakerWatch implements AutoCloseable {
     /**
      * Starts the watches and returns at once.
      *
-     * @param told receives each node whose speaker's readiness, version or report changed; runs on the client's thread
-     *     and must not block
+     * @param onChange receives each node whose speaker's readiness, version or report changed; runs on the client's
+     *     thread and must not block
      */
-    public void start(WatchRights rights, Consumer<String> told) {
-        listener = told;
-        announcers.start(rights);
-        reports.start(rights);
+    public void start(WatchRights permissions, Consumer<String> onChange) {
+        listener = onChange;
+        announcers.start(permissions);
+        reports.start(permissions);
     }
 
     /** Must be called for every change of a Node, which saves a second watch. Runs on the client's thread. */
@@ -58,7 +58,7 @@ public final class SpeakerWatch implements AutoCloseable {
         announcers.nodeChanged(change);
     }
 
-    /** As last seen; empty as long as something of it has not been read, or may not be. Any thread. */
+    /** Returns the nodes that can announce; empty while a cache is not synced or RBAC forbids its watch. Any thread. */
     public Optional<Announcers> announcers() {
         return announcers.now();
     }
@@ -70,7 +70,7 @@ public final class SpeakerWatch implements AutoCloseable {
         announcers.forEachPod(reader);
     }
 
-    /** The same as long as no Pod of a speaker and no advertisement has come, changed or gone. Any thread. */
+    /** Returns a counter that changes whenever a speaker Pod or an advertisement changes. Any thread. */
     public long changes() {
         return announcers.changes();
     }
@@ -80,7 +80,7 @@ public final class SpeakerWatch implements AutoCloseable {
         return reports.cache();
     }
 
-    /** The nodes for which {@link #awayFromHome} names Services. Any thread. */
+    /** Returns the nodes whose speakers report Services away from their home nodes. Any thread. */
     public Set<String> reportingNodes() {
         Set<String> nodes = new HashSet<>();
         reports.objects().forEach(object -> node(object).ifPresent(nodes::add));

@@ -47,32 +47,32 @@ public final class ConfigSource<P extends HasMetadata> {
         /** Called with all pools after every change, including changes of their statuses. */
         void exist(List<IPAddressPool> pools);
 
-        /** They mean this, whether it could be put in force or not. */
-        void read(ParsedConfig meaning);
+        /** Called with the result of parsing the pools, whether they are valid or not. */
+        void read(ParsedConfig parsed);
     }
 
     private final String operatorNamespace;
     private final Executor reconciler;
     private final ClientMetrics metrics;
     private final Observer observer;
-    private final AtomicBoolean reading = new AtomicBoolean();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean readScheduled = new AtomicBoolean();
+    private final AtomicBoolean statusUpdateScheduled = new AtomicBoolean();
 
     private final AtomicLong changes = new AtomicLong();
     private volatile @Nullable SharedEventSource<IPAddressPool, P> pools;
     private volatile @Nullable SharedEventSource<Namespace, P> namespaces;
-    private volatile Optional<Config> inForce = Optional.empty();
-    private volatile String complaint = "";
+    private volatile Optional<Config> appliedConfig = Optional.empty();
+    private volatile String error = "";
 
-    // From here on: the reconciler's thread only.
+    // The remaining fields are used only on the reconciler thread.
     private Optional<Listener> listener = Optional.empty();
-    private Map<String, Map<String, String>> labelsInForce = Map.of();
+    private Map<String, Map<String, String>> appliedLabels = Map.of();
 
     /**
-     * Without caches yet.
+     * Creates the source. Its caches are created by {@link #eventSources}.
      *
-     * @param operatorNamespace whose pools count
-     * @param reconciler the reconciler's thread
+     * @param operatorNamespace the namespace of the pools
+     * @param reconciler the reconciler thread
      */
     public ConfigSource(String operatorNamespace, Executor reconciler, ClientMetrics metrics, Observer observer) {
         this.operatorNamespace = operatorNamespace;
@@ -81,10 +81,10 @@ public final class ConfigSource<P extends HasMetadata> {
         this.observer = observer;
     }
 
-    /** The caches, for JOSDK to start. */
+    /** Creates the caches, which JOSDK starts. */
     public List<EventSource<?, P>> eventSources(EventSourceContext<P> context) {
         SharedEventSource<IPAddressPool, P> watchedPools = new SharedEventSource<>(
-                "pools", IPAddressPool.class, operatorNamespace, context, this::changed, this::touched);
+                "pools", IPAddressPool.class, operatorNamespace, context, this::changed, this::statusChanged);
         SharedEventSource<Namespace, P> watchedNamespaces =
                 new SharedEventSource<>("namespaces", Namespace.class, "", context, this::changed, () -> {});
         pools = watchedPools;
@@ -98,92 +98,92 @@ public final class ConfigSource<P extends HasMetadata> {
         read();
     }
 
-    /** Called on the client's thread. Several changes that come together are read together. */
+    /** Schedules one read for all changes that arrive together. Runs on the client's thread. */
     private void changed() {
         changes.incrementAndGet();
-        if (reading.compareAndSet(false, true)) {
+        if (readScheduled.compareAndSet(false, true)) {
             reconciler.execute(this::read);
         }
     }
 
-    /** Called on the client's thread. The status of a pool means nothing to the configuration. */
-    private void touched() {
+    /** Handles a change of a pool's status, which does not affect the configuration. Runs on the client's thread. */
+    private void statusChanged() {
         changes.incrementAndGet();
-        if (looking.compareAndSet(false, true)) {
-            reconciler.execute(this::look);
+        if (statusUpdateScheduled.compareAndSet(false, true)) {
+            reconciler.execute(this::notifyObserver);
         }
     }
 
-    private void look() {
-        looking.set(false);
+    private void notifyObserver() {
+        statusUpdateScheduled.set(false);
         if (listener.isPresent()) {
             observer.exist(pools());
         }
     }
 
     private void read() {
-        reading.set(false);
+        readScheduled.set(false);
         if (listener.isEmpty()) {
             return;
         }
         metrics.updated();
         List<IPAddressPool> objects = pools();
         observer.exist(objects);
-        // Advertisements are the speakers' business: a broken one must not keep Services from getting addresses.
+        // Advertisements are left out, because an invalid one must not block IP assignment.
         ParsedConfig parsed = ConfigParser.parse(objects, List.of());
         observer.read(parsed);
         switch (parsed) {
             case ParsedConfig.Valid valid -> accept(valid, listener.get());
-            case ParsedConfig.Invalid invalid -> refuse(invalid);
+            case ParsedConfig.Invalid invalid -> reject(invalid);
         }
         changes.incrementAndGet();
     }
 
-    private void accept(ParsedConfig.Valid valid, Listener told) {
+    private void accept(ParsedConfig.Valid valid, Listener target) {
         metrics.configLoaded();
-        if (!complaint.isEmpty()) {
-            complaint = "";
+        if (!error.isEmpty()) {
+            error = "";
             LOG.atInfo().addKeyValue("event", "configLoaded").log("the pool configuration is valid again");
         }
         Map<String, Map<String, String>> labels = needsNamespaces(valid.config()) ? labels() : Map.of();
-        if (inForce.filter(valid.config()::equals).isPresent() && labels.equals(labelsInForce)) {
-            return; // For example an address in another spelling.
+        if (appliedConfig.filter(valid.config()::equals).isPresent() && labels.equals(appliedLabels)) {
+            return; // The change has no effect, for example another spelling of the same address.
         }
         for (String warning : valid.warnings()) {
             LOG.atWarn().addKeyValue("event", "configWarning").log(warning);
         }
-        inForce = Optional.of(valid.config());
-        labelsInForce = labels;
-        told.configure(valid.config(), labels);
+        appliedConfig = Optional.of(valid.config());
+        appliedLabels = labels;
+        target.configure(valid.config(), labels);
     }
 
-    private void refuse(ParsedConfig.Invalid invalid) {
+    private void reject(ParsedConfig.Invalid invalid) {
         metrics.configRefused();
         String summary = invalid.summary();
-        if (summary.equals(complaint)) {
+        if (summary.equals(error)) {
             return;
         }
-        complaint = summary;
+        error = summary;
         LOG.atError()
                 .addKeyValue("event", "configStale")
                 .addKeyValue("problems", summary)
                 .log(
-                        inForce.isPresent()
+                        appliedConfig.isPresent()
                                 ? "the pool configuration is invalid; the last valid configuration" + " stays in effect"
                                 : "the pool configuration is invalid; no Service is updated until" + " it is fixed");
     }
 
     /** Returns the last valid configuration, which has pools but no advertisements. Any thread. */
     public Optional<Config> inForce() {
-        return inForce;
+        return appliedConfig;
     }
 
     /** Returns why the latest pools were rejected, or an empty string if they are valid. Any thread. */
     public String error() {
-        return complaint;
+        return error;
     }
 
-    /** All pools as last seen, whether they can be used or not; none before they are watched. Any thread. */
+    /** Returns all cached pools, including invalid ones; none before the watch starts. Any thread. */
     public List<IPAddressPool> seen() {
         return pools == null ? List.of() : pools();
     }
@@ -193,18 +193,19 @@ public final class ConfigSource<P extends HasMetadata> {
         return namespaces == null ? Map.of() : labels().getOrDefault(namespace, Map.of());
     }
 
-    /** The same as long as no pool and no namespace has come, changed or gone. Any thread. */
+    /** Returns a counter that changes whenever a pool or a Namespace changes. Any thread. */
     public long changes() {
         return changes.get();
     }
 
     private List<IPAddressPool> pools() {
-        return Objects.requireNonNull(pools, "event sources are made first").all();
+        return Objects.requireNonNull(pools, "the event sources have not been created")
+                .all();
     }
 
     private Map<String, Map<String, String>> labels() {
         Map<String, Map<String, String>> labels = new HashMap<>();
-        for (Namespace namespace : Objects.requireNonNull(namespaces, "event sources are made first")
+        for (Namespace namespace : Objects.requireNonNull(namespaces, "the event sources have not been created")
                 .all()) {
             Map<String, String> own = namespace.getMetadata().getLabels();
             labels.put(namespace.getMetadata().getName(), own == null ? Map.of() : own);

@@ -26,7 +26,7 @@ public final class OldConfigMap {
     /** The section that pools have replaced. A ConfigMap without it belongs to another application. */
     private static final String POOLS = "address-pools";
 
-    /** The typed ConfigMap would bring classes along that are of no other use here. */
+    /** A generic resource avoids loading the typed ConfigMap classes, which have no other use here. */
     private static final ResourceDefinitionContext CONFIG_MAPS = new ResourceDefinitionContext.Builder()
             .withVersion("v1")
             .withKind("ConfigMap")
@@ -34,19 +34,19 @@ public final class OldConfigMap {
             .withNamespaced(true)
             .build();
 
-    private enum Answer {
-        THERE,
+    private enum CheckResult {
+        FOUND,
         ABSENT,
-        /** No role allows the question, and asking again would only fill the API server's audit log. */
+        /** RBAC forbids the request, and repeating it would only fill the API server's audit log. */
         FORBIDDEN,
         /** The request failed. */
-        NONE
+        FAILED
     }
 
     private final KubernetesClient client;
     private final String namespace;
     private final Executor reconciler;
-    private Answer last = Answer.NONE;
+    private CheckResult last = CheckResult.FAILED;
 
     /**
      * Makes no request yet.
@@ -62,7 +62,7 @@ public final class OldConfigMap {
 
     /** Returns the namespace and name of the ConfigMap, if the last check found it. */
     public Optional<String> found() {
-        return last == Answer.THERE ? Optional.of(namespace + "/" + NAME) : Optional.empty();
+        return last == CheckResult.FOUND ? Optional.of(namespace + "/" + NAME) : Optional.empty();
     }
 
     /**
@@ -70,21 +70,21 @@ public final class OldConfigMap {
      * failed.
      */
     public void look(Runnable then) {
-        if (last == Answer.FORBIDDEN) {
+        if (last == CheckResult.FORBIDDEN) {
             then.run();
             return;
         }
         Thread.ofPlatform().daemon().name("old-configmap").start(() -> {
-            Answer answer = ask();
+            CheckResult result = fetch();
             reconciler.execute(() -> {
-                learn(answer);
+                recordResult(result);
                 then.run();
             });
         });
     }
 
-    private void learn(Answer answer) {
-        if (answer == Answer.THERE && last != Answer.THERE) {
+    private void recordResult(CheckResult result) {
+        if (result == CheckResult.FOUND && last != CheckResult.FOUND) {
             LOG.atWarn()
                     .addKeyValue("event", "configWarning")
                     .log("there is no IPAddressPool, and the ConfigMap "
@@ -95,23 +95,23 @@ public final class OldConfigMap {
                             + " supported: create an IPAddressPool for each of its address-pools, and an"
                             + " L2Advertisement or BGPAdvertisement to announce them");
         }
-        if (answer != Answer.NONE) {
-            last = answer;
+        if (result != CheckResult.FAILED) {
+            last = result;
         }
     }
 
-    private Answer ask() {
+    private CheckResult fetch() {
         try {
             GenericKubernetesResource map = client.genericKubernetesResources(CONFIG_MAPS)
                     .inNamespace(namespace)
                     .withName(NAME)
                     .get();
-            boolean isThere = map != null && map.get("data", NAME) instanceof String text && text.contains(POOLS);
-            return isThere ? Answer.THERE : Answer.ABSENT;
-        } catch (KubernetesClientException failed) {
-            return Failure.of(failed) == Failure.FORBIDDEN ? Answer.FORBIDDEN : Answer.NONE;
-        } catch (IllegalStateException closed) {
-            return Answer.NONE; // So says a client that the end of the program has closed meanwhile.
+            boolean isLegacy = map != null && map.get("data", NAME) instanceof String text && text.contains(POOLS);
+            return isLegacy ? CheckResult.FOUND : CheckResult.ABSENT;
+        } catch (KubernetesClientException e) {
+            return Failure.of(e) == Failure.FORBIDDEN ? CheckResult.FORBIDDEN : CheckResult.FAILED;
+        } catch (IllegalStateException e) {
+            return CheckResult.FAILED; // The client was e during shutdown.
         }
     }
 }

@@ -46,7 +46,7 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
             String name, Class<R> type, String namespace, Class<? extends HasMetadata> primary) {
         var builder = InformerEventSourceConfiguration.from(type, primary)
                 .withName(name)
-                // Both mappers, so that JOSDK keeps no index from one to the other.
+                // With both mappers set, JOSDK keeps no index between primary and secondary resources.
                 .withSecondaryToPrimaryMapper(resource -> Set.of())
                 .withPrimaryToSecondaryMapper(resource -> Set.of())
                 .withItemStore(new TrimmedStore<>())
@@ -56,7 +56,7 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
                 : builder.withNamespaces(Set.of(namespace)).build();
     }
 
-    /** All objects as last seen, in no order. */
+    /** Returns all cached objects, in no particular order. */
     List<R> all() {
         return list(resource -> true).toList();
     }

@@ -67,7 +67,7 @@ public final class PoolReports implements TermListener, ConfigSource.Observer {
     }
 
     @Override
-    public void read(ParsedConfig meaning) {
-        configuration.read(meaning);
+    public void read(ParsedConfig parsed) {
+        configuration.read(parsed);
     }
 }

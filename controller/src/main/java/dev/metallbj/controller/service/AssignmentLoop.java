@@ -58,30 +58,30 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final LatestServiceCache services;
     private final ReconcilerThread thread;
     private final StatusWriteQueue writes;
-    private final PlanSubmitter planned;
+    private final PlanSubmitter submitter;
     private final HomePlanner homes;
     private final StoredStatePlanner states;
     private final Set<ServiceKey> annotationRetries = new HashSet<>();
-    private final ConditionRefreshQueue stale = new ConditionRefreshQueue();
-    private final WriteConflictDetector contests = new WriteConflictDetector();
-    private final AssignmentReporter report;
-    private final Runnable afterwards;
+    private final ConditionRefreshQueue rewordings = new ConditionRefreshQueue();
+    private final WriteConflictDetector writeConflicts = new WriteConflictDetector();
+    private final AssignmentReporter reporter;
+    private final Runnable onChange;
     // The Services to reconcile, in order. Planning a Service can add more, which avoids recursion.
-    private final SequencedSet<ServiceKey> agenda = new LinkedHashSet<>();
-    // The times at which grace periods end.
-    private final Set<Long> alarms = new HashSet<>();
-    private boolean counting;
-    private boolean held;
+    private final SequencedSet<ServiceKey> workQueue = new LinkedHashSet<>();
+    // The times for which a timer is already scheduled.
+    private final Set<Long> gracePeriodEnds = new HashSet<>();
+    private boolean refillScheduled;
+    private boolean suspended;
     private Phase phase = Phase.WITHOUT_CONFIGURATION;
 
     private enum Phase {
-        /** Services are left alone. */
+        /** No Service is reconciled yet. */
         WITHOUT_CONFIGURATION,
-        /** The first pass over all Services. */
+        /** The first pass over all Services is running. */
         FIRST_PASS,
-        /** Every change is acted on. */
+        /** Every change is reconciled. */
         RUNNING,
-        /** The term is over: nothing is decided any more. */
+        /** The leadership term is over, and no Service is reconciled any more. */
         ENDED
     }
 
@@ -93,7 +93,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * @param inputs the inputs for choosing home nodes
      * @param requests runs the blocking API requests
      * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
-     * @param afterwards called when the allocator or the pending Services may have changed
+     * @param onChange called when the allocator or the pending Services may have changed
      */
     AssignmentLoop(
             String lbClass,
@@ -104,9 +104,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             ReconcilerThread thread,
             Executor requests,
             StatusWriter writer,
-            AssignmentReporter report,
+            AssignmentReporter reporter,
             DoubleSupplier random,
-            Runnable afterwards) {
+            Runnable onChange) {
         this.allocator = new Allocator();
         this.planner = new ServicePlanner(allocator, lbClass, gracePeriod);
         this.homes = new HomePlanner(allocator, inputs);
@@ -114,9 +114,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         this.services = new LatestServiceCache(cache);
         this.thread = thread;
         this.writes = new StatusWriteQueue(thread, requests, writer, this, random);
-        this.planned = new PlanSubmitter(writes, report);
-        this.report = report;
-        this.afterwards = afterwards;
+        this.submitter = new PlanSubmitter(writes, reporter);
+        this.reporter = reporter;
+        this.onChange = onChange;
     }
 
     /**
@@ -135,14 +135,14 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (phase == Phase.RUNNING && !change.changed()) {
             return;
         }
-        List<ServiceView> ours = ours();
-        planner.adopt(ours);
-        homes.adopt(ours);
+        List<ServiceView> managed = managedServices();
+        planner.adopt(managed);
+        homes.adopt(managed);
         if (phase == Phase.WITHOUT_CONFIGURATION) {
             phase = Phase.FIRST_PASS;
         }
-        ours.sort(ServicePlanner.ASSIGNED_FIRST);
-        ours.forEach(service -> agenda.add(service.key()));
+        managed.sort(ServicePlanner.ASSIGNED_FIRST);
+        managed.forEach(service -> workQueue.add(service.key()));
         reconcileAll();
     }
 
@@ -154,14 +154,14 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** Records whether any speaker reads the home node only from the annotation. */
     void setOlderSpeakers(boolean present) {
         if (states.setOlderSpeakers(present) && phase == Phase.RUNNING) {
-            ours().stream()
+            managedServices().stream()
                     .filter(service -> service.state().home().isPresent())
-                    .forEach(service -> agenda.add(service.key()));
-            drainAgenda();
+                    .forEach(service -> workQueue.add(service.key()));
+            drainWorkQueue();
         }
     }
 
-    /** Whether Services wait because there is no pool at all. */
+    /** Returns whether Services are pending because there is no pool. */
     boolean lacksPools() {
         return phase == Phase.RUNNING && !allocator.hasPools() && !waiting.isEmpty();
     }
@@ -172,27 +172,27 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * @param oldConfigMap the legacy ConfigMap, if there is one
      */
     void explainMissingPools(Optional<String> oldConfigMap) {
-        boolean news = planner.explainMissingPools(oldConfigMap);
-        if (news && lacksPools()) {
-            agenda.addAll(waiting.all());
-            drainAgenda();
+        boolean changed = planner.explainMissingPools(oldConfigMap);
+        if (changed && lacksPools()) {
+            workQueue.addAll(waiting.all());
+            drainWorkQueue();
         }
     }
 
     private void reconcileAll() {
-        if (!held) {
-            drainAgenda();
+        if (!suspended) {
+            drainWorkQueue();
             phase = Phase.RUNNING;
         }
     }
 
-    /** A Service is new or has changed. */
+    /** Reconciles a Service that was created or changed. */
     void changed(ServiceKey service) {
-        if (held && phase != Phase.WITHOUT_CONFIGURATION) {
-            agenda.add(service);
+        if (suspended && phase != Phase.WITHOUT_CONFIGURATION) {
+            workQueue.add(service);
         } else if (phase == Phase.RUNNING) {
             process(service, true);
-            drainAgenda();
+            drainWorkQueue();
         }
     }
 
@@ -218,52 +218,52 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * later requests are handled at once.
      */
     List<ServiceKey> rebalanceRequests() {
-        return homes.rebalanceRequests(ours());
+        return homes.rebalanceRequests(managedServices());
     }
 
     /** Suspends decisions while the cache is incomplete. Changes are queued until {@link #resume}. */
     void hold() {
-        held = true;
+        suspended = true;
         services.forgetAnswers();
     }
 
-    /** Decides on all that has come since {@link #hold}. */
+    /** Reconciles the changes that were queued since {@link #hold}. */
     void resume() {
-        held = false;
+        suspended = false;
         if (phase != Phase.WITHOUT_CONFIGURATION) {
             reconcileAll();
         }
     }
 
-    /** A Service is gone; its address is free at once. */
+    /** Releases the IPs of a deleted Service immediately. */
     void deleted(ServiceKey service) {
         services.forget(service);
         if (phase != Phase.WITHOUT_CONFIGURATION) {
             release(service);
-            drainAgenda();
+            drainWorkQueue();
         }
     }
 
     /** Ends the loop permanently. A write that is in flight is still reported if it succeeds. */
     void end() {
         phase = Phase.ENDED;
-        agenda.clear();
+        workQueue.clear();
         writes.close();
     }
 
     @Override
-    public void written(StatusChange change, StatusWriter.Outcome.Written answer) {
-        services.learned(answer.service());
-        report.written(change);
-        answer.annotationsRejected().ifPresent(cause -> report.annotationsRejected(change, cause));
-        if (!change.changesOnlyState() && contests.written(change, System.nanoTime())) {
-            report.contested(change);
+    public void written(StatusChange change, StatusWriter.Outcome.Written response) {
+        services.learned(response.service());
+        reporter.written(change);
+        response.annotationsRejected().ifPresent(cause -> reporter.annotationsRejected(change, cause));
+        if (!change.changesOnlyState() && writeConflicts.written(change, System.nanoTime())) {
+            reporter.contested(change);
         }
     }
 
     @Override
     public void rejected(StatusChange change, String cause) {
-        report.rejected(change, cause);
+        reporter.rejected(change, cause);
     }
 
     @Override
@@ -276,7 +276,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         changed(service);
     }
 
-    /** The counters of every pool, by name. */
+    /** Returns the counters of every pool, by name. */
     SortedMap<String, PoolCounters> counters() {
         return allocator.counters();
     }
@@ -297,39 +297,39 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return writes;
     }
 
-    private List<ServiceView> ours() {
-        List<ServiceView> ours = new ArrayList<>();
+    private List<ServiceView> managedServices() {
+        List<ServiceView> managed = new ArrayList<>();
         for (Service service : services.all()) {
             ServiceView view = ServiceViews.of(service);
             if (planner.isOurs(view)) {
-                ours.add(view);
+                managed.add(view);
             }
         }
-        return ours;
+        return managed;
     }
 
-    private void drainAgenda() {
-        if (held) {
+    private void drainWorkQueue() {
+        if (suspended) {
             return;
         }
         do {
-            while (!agenda.isEmpty()) {
-                process(agenda.removeFirst(), false);
+            while (!workQueue.isEmpty()) {
+                process(workQueue.removeFirst(), false);
             }
-            stale.take().forEach(service -> process(service, true));
-        } while (!agenda.isEmpty());
+            rewordings.take().forEach(service -> process(service, true));
+        } while (!workQueue.isEmpty());
         scheduleRefill();
-        afterwards.run();
+        onChange.run();
     }
 
     private void scheduleRefill() {
-        if (!counting && !stale.isIdle()) {
-            counting = true;
+        if (!refillScheduled && !rewordings.isIdle()) {
+            refillScheduled = true;
             thread.after(ConditionRefreshQueue.REFILL, () -> {
-                counting = false;
+                refillScheduled = false;
                 if (!writes.isClosed()) {
-                    stale.refill();
-                    drainAgenda();
+                    rewordings.refill();
+                    drainWorkQueue();
                 }
             });
         }
@@ -339,7 +339,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
         if (latest.isEmpty()) {
-            return; // The deletion arrives as an event of its own.
+            return; // A separate event reports the deletion.
         }
         ServiceView request = ServiceViews.of(latest.get());
         if (writes.postponed(key)) {
@@ -366,7 +366,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
         // 2. Choose the home node, and decide what to store on the Service.
         HomePlan home = homes.plan(request, plan, now);
-        agenda.addAll(home.followers());
+        workQueue.addAll(home.followers());
         StoredStatePlanner.Decision stored = states.plan(request, plan, home, now);
         if (stored.retry()) {
             retryAnnotations(request.key());
@@ -375,12 +375,12 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         // 3. Report annotations that have no effect.
         List<ServiceEvent> notices = Stream.concat(home.input().warning().stream(), stored.notice().stream())
                 .toList();
-        report.annotations(service, request, notices, firstPass);
+        reporter.annotations(service, request, notices, firstPass);
 
         // 4. Write the status, or queue a rewording for later.
-        stale.remove(request.key());
-        if (!planned.carryOut(service, request, plan, stored.state(), urgent, firstPass)) {
-            stale.add(request);
+        rewordings.remove(request.key());
+        if (!submitter.carryOut(service, request, plan, stored.state(), urgent, firstPass)) {
+            rewordings.add(request);
         }
     }
 
@@ -397,21 +397,21 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private Plan plan(ServiceView view) {
         Plan plan = planner.plan(view, System.nanoTime());
         homes.follow(plan);
-        agenda.addAll(waiting.after(view, plan));
-        if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForReturn place) {
-            reconcileAgainAt(place.until());
+        workQueue.addAll(waiting.after(view, plan));
+        if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForReturn grace) {
+            reconcileAgainAt(grace.until());
         }
         return plan;
     }
 
     /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
     private void reconcileAgainAt(long time) {
-        if (alarms.add(time)) {
+        if (gracePeriodEnds.add(time)) {
             thread.after(Duration.ofNanos(time - System.nanoTime()), () -> {
-                alarms.remove(time);
+                gracePeriodEnds.remove(time);
                 if (phase != Phase.ENDED) {
-                    agenda.addAll(waiting.overdue(System.nanoTime()));
-                    drainAgenda();
+                    workQueue.addAll(waiting.overdue(System.nanoTime()));
+                    drainWorkQueue();
                 }
             });
         }
@@ -420,12 +420,13 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** While another controller reverts our writes, an immediate write would only trigger the next revert. */
     private boolean isPausedByConflict(ServiceKey key) {
         long now = System.nanoTime();
-        if (!contests.isPaused(key, now)) {
+        if (!writeConflicts.isPaused(key, now)) {
             return false;
         }
-        contests.comeBack(key, now)
+        writeConflicts
+                .comeBack(key, now)
                 .ifPresent(delay -> thread.after(delay, () -> {
-                    contests.cameBack(key);
+                    writeConflicts.cameBack(key);
                     changed(key);
                 }));
         return true;
@@ -439,18 +440,18 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (waiting.waiting(view.key()).isEmpty() || !planner.isOurs(view)) {
             return;
         }
-        planned.reserve(service, plan(view));
+        submitter.reserve(service, plan(view));
     }
 
     private void release(ServiceKey key) {
         Plan plan = planner.forget(key);
-        agenda.addAll(waiting.afterDeletion(plan));
+        workQueue.addAll(waiting.afterDeletion(plan));
         homes.follow(plan);
         homes.forget(key);
         writes.forget(key);
-        planned.forget(key);
-        stale.remove(key);
-        contests.forget(key);
-        report.forget(key);
+        submitter.forget(key);
+        rewordings.remove(key);
+        writeConflicts.forget(key);
+        reporter.forget(key);
     }
 }

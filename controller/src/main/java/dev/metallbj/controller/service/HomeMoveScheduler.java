@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
 final class HomeMoveScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(HomeMoveScheduler.class);
 
-    /** With {@link #BATCH_INTERVAL}, 50 writes per second. */
+    /** Together with {@link #BATCH_INTERVAL}, this allows 50 writes per second. */
     private static final int BATCH_SIZE = 10;
 
     private static final Duration BATCH_INTERVAL = Duration.ofMillis(200);
 
-    /** As many Services as can be written in one confirmation period. */
+    /** The number of Services that can be written in one confirmation period. */
     private static final int MAX_OBSERVED = 500;
 
     private final ReconcilerThread thread;
@@ -82,7 +82,7 @@ final class HomeMoveScheduler {
         Set<ServiceKey> reported = speakers.awayFromHome(node);
         reporters.forEach((service, nodes) -> {
             if (!reported.contains(service) && nodes.remove(node)) {
-                restart(service);
+                restartConfirmation(service);
             }
         });
         reporters.values().removeIf(Set::isEmpty);
@@ -100,7 +100,7 @@ final class HomeMoveScheduler {
         due.clear();
     }
 
-    private void restart(ServiceKey service) {
+    private void restartConfirmation(ServiceKey service) {
         tracker.forget(service);
         cancelMove(service);
     }
@@ -120,17 +120,21 @@ final class HomeMoveScheduler {
             try {
                 Optional<Map<ServiceKey, Set<String>>> announcers =
                         speakers.statuses().announcers(services);
-                thread.execute(() -> observed(services, announcers));
+                thread.execute(() -> onObserved(services, announcers));
             } catch (RuntimeException e) {
                 LOG.atDebug().addKeyValue("cause", Causes.line(e)).log("cannot list ServiceL2Status objects");
-                thread.execute(() -> services.forEach(this::restart));
+                thread.execute(() -> services.forEach(this::restartConfirmation));
             }
             thread.after(HomeMoveTracker.OBSERVATION_INTERVAL, this::observe);
         });
     }
 
-    /** @param announcers empty if the statuses cannot be read; the reports then take their place */
-    private void observed(List<ServiceKey> services, Optional<Map<ServiceKey, Set<String>>> announcers) {
+    /**
+     * Handles the result of one observation.
+     *
+     * @param announcers empty if the statuses cannot be read, in which case only the reports count
+     */
+    private void onObserved(List<ServiceKey> services, Optional<Map<ServiceKey, Set<String>>> announcers) {
         long now = System.nanoTime();
         for (ServiceKey service : services) {
             Set<String> nodes = reporters.get(service);

@@ -18,12 +18,12 @@ import java.util.Optional;
  */
 final class PlanSubmitter {
     private final StatusWriteQueue writes;
-    private final AssignmentReporter report;
+    private final AssignmentReporter reporter;
     private final Map<ServiceKey, StatusChange> reserved = new HashMap<>();
 
-    PlanSubmitter(StatusWriteQueue writes, AssignmentReporter report) {
+    PlanSubmitter(StatusWriteQueue writes, AssignmentReporter reporter) {
         this.writes = writes;
-        this.report = report;
+        this.reporter = reporter;
     }
 
     /**
@@ -46,17 +46,21 @@ final class PlanSubmitter {
      * Submits the plan's write, or reports its Events if there is nothing to write.
      *
      * @param state the home node and address history that the Service should have
-     * @param now whether to submit a write that could be deferred
-     * @param found whether this is the first pass after a start
+     * @param urgent whether to submit a write that could be deferred
+     * @param firstPass whether this is the first pass after a start
      * @return false if the write was deferred, in which case nothing was done
      */
-    boolean carryOut(Service service, ServiceView view, Plan plan, StoredState state, boolean now, boolean found) {
+    boolean carryOut(
+            Service service, ServiceView view, Plan plan, StoredState state, boolean urgent, boolean firstPass) {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
         Optional<StatusChange> before =
                 Optional.ofNullable(reserved.remove(plan.service())).or(() -> earlier);
         boolean changesState = !state.equals(view.state());
         if (plan.write().isPresent()) {
-            if (!now && !changesState && earlier.isEmpty() && plan.write().get().canWait(view)) {
+            if (!urgent
+                    && !changesState
+                    && earlier.isEmpty()
+                    && plan.write().get().canWait(view)) {
                 return false;
             }
             StatusChange change = StatusChange.of(
@@ -66,16 +70,16 @@ final class PlanSubmitter {
             return true;
         }
         // The write succeeded, but its response was lost.
-        earlier.filter(change -> change.isDoneIn(service)).ifPresent(report::written);
-        if (found) {
-            report.found(service, plan.events());
+        earlier.filter(change -> change.isDoneIn(service)).ifPresent(reporter::written);
+        if (firstPass) {
+            reporter.found(service, plan.events());
         } else {
-            report.unchanged(service, plan.events());
+            reporter.unchanged(service, plan.events());
         }
         if (changesState) {
             writes.submit(StatusChange.ofState(plan.service(), service, state));
         } else {
-            report.upToDate(plan.service());
+            reporter.upToDate(plan.service());
         }
         return true;
     }

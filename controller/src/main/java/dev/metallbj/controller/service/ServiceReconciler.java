@@ -60,22 +60,22 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private static final Logger LOG = LoggerFactory.getLogger(ServiceReconciler.class);
 
     /** The interval of the log line about pending Services, which is the only output while idle (behaviour 10). */
-    private static final Duration PENDING_LINE = Duration.ofMinutes(10);
+    private static final Duration PENDING_LOG_INTERVAL = Duration.ofMinutes(10);
 
-    /** Counting the pools once for many Services that change together. */
-    private static final Duration MEASURE_AFTER = Duration.ofMillis(100);
+    /** The delay before the pools are counted, so that one count covers many changes. */
+    private static final Duration POOL_COUNT_DELAY = Duration.ofMillis(100);
 
     /**
      * How long a new leader waits for the Node and speaker caches, and for its watch to show the previous leader's last
      * write. After a released Lease, this takes milliseconds. After an expired Lease, that write ended at least a
      * second earlier.
      */
-    private static final Duration CATCH_UP = Duration.ofSeconds(1);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Duration CATCH_UP_CHECK = Duration.ofMillis(5);
+    private static final Duration CATCH_UP_POLL_INTERVAL = Duration.ofMillis(5);
 
-    /** From one Service among few to a first pass over 10,000. */
-    private static final List<Duration> PASS_BOUNDS = List.of(
+    /** The buckets range from one Service in a small cluster to a first pass over 10,000 Services. */
+    private static final List<Duration> RECONCILE_DURATION_BUCKETS = List.of(
             Duration.ofMillis(1),
             Duration.ofMillis(5),
             Duration.ofMillis(20),
@@ -85,7 +85,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             Duration.ofSeconds(10));
 
     /** The configuration in effect. */
-    private record InForce(Config config, Map<String, Map<String, String>> namespaces) {}
+    private record EffectiveConfig(Config config, Map<String, Map<String, String>> namespaces) {}
 
     private final String lbClass;
     private final Duration gracePeriod;
@@ -94,34 +94,34 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
-    private final LegacyConfigLookup missingPools;
+    private final LegacyConfigLookup legacyConfigLookup;
     private final EventRecorder events;
     private final ClientMetrics clientMetrics;
     private final ThreadPoolExecutor requests;
-    private final ServiceEventSource watched;
-    private final RelistTracker gap;
+    private final ServiceEventSource serviceSource;
+    private final RelistTracker relist;
     private final AllocatorMetrics allocatorMetrics;
     private final PendingServiceReporter pending;
-    private final Histogram passes;
+    private final Histogram reconcileDuration;
     private final TermListener listener;
-    private volatile boolean deciding;
+    private volatile boolean leading;
     private volatile Map<ServiceKey, String> rejectedWrites = Map.of();
-    // From here on: the reconciler's thread only.
-    private Optional<InForce> inForce = Optional.empty();
+    // The remaining fields are used only on the reconciler thread.
+    private Optional<EffectiveConfig> effectiveConfig = Optional.empty();
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
     private Optional<AssignmentLoop> loop = Optional.empty();
-    private Optional<HomeMoveScheduler> corrections = Optional.empty();
-    private boolean measuring;
+    private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
+    private boolean countScheduled;
 
     /**
-     * Wires the parts. Nothing runs before JOSDK starts, and nothing is decided before a term begins.
+     * Creates the reconciler. Nothing runs before JOSDK starts, and no IP is assigned before a term begins.
      *
      * @param lbClass the value of {@code --lb-class}; empty for Services without a class
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param homeCorrectionDelay how long a new leader waits before it moves home nodes
      * @param annotationCopies the value of {@code --annotation-copies}
      * @param speakers the inputs for choosing home nodes
-     * @param oldConfiguration detects a legacy ConfigMap while there is no pool
+     * @param legacyConfigMap detects a legacy ConfigMap while there is no pool
      * @param listener is notified of leadership terms
      */
     public ServiceReconciler(
@@ -132,7 +132,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             ReconcilerThread thread,
             ConfigSource<Service> configuration,
             SpeakerWatch speakers,
-            OldConfigMap oldConfiguration,
+            OldConfigMap legacyConfigMap,
             EventRecorder events,
             Metrics metrics,
             ClientMetrics clientMetrics,
@@ -145,30 +145,30 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.thread = thread;
         this.configuration = configuration;
         this.speakers = speakers;
-        this.missingPools = new LegacyConfigLookup(oldConfiguration::found, oldConfiguration::look, thread);
+        this.legacyConfigLookup = new LegacyConfigLookup(legacyConfigMap::found, legacyConfigMap::look, thread);
         this.events = events;
         this.clientMetrics = clientMetrics;
         this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.IN_FLIGHT + 1);
-        this.watched = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
-        this.gap = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
-            watched.startAgain();
+        this.serviceSource = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
+        this.relist = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
+            serviceSource.startAgain();
             loop.ifPresent(AssignmentLoop::resume);
         });
         this.allocatorMetrics = new AllocatorMetrics(metrics);
         this.pending = new PendingServiceReporter(metrics);
-        this.passes = metrics.histogram(
+        this.reconcileDuration = metrics.histogram(
                         "metallb_controller_reconcile_duration_seconds",
                         "Time to process one change to a service or to the configuration, including its"
                                 + " effects on other services",
-                        PASS_BOUNDS)
+                        RECONCILE_DURATION_BUCKETS)
                 .series();
     }
 
     @Override
     public List<EventSource<?, Service>> prepareEventSources(EventSourceContext<Service> context) {
-        watched.readFrom(context.getPrimaryCache());
+        serviceSource.readFrom(context.getPrimaryCache());
         List<EventSource<?, Service>> sources = new ArrayList<>(configuration.eventSources(context));
-        sources.add(watched);
+        sources.add(serviceSource);
         return sources;
     }
 
@@ -178,7 +178,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         // JOSDK's object can be older than the response to our last write, so the loop reads the latest state.
         ServiceKey key = ServiceViews.key(service);
         if (lacksPools() && service.getSpec().type().equals("LoadBalancer")) {
-            missingPools.whenKnown(() -> changed(key));
+            legacyConfigLookup.whenKnown(() -> changed(key));
         } else {
             changed(key);
         }
@@ -187,91 +187,88 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     private void changed(ServiceKey service) {
         try {
-            decide(current -> current.changed(service));
-        } catch (RuntimeException unexpected) {
+            runInLoop(current -> current.changed(service));
+        } catch (RuntimeException e) {
             clientMetrics.updateFailed();
-            LOG.atError()
-                    .addKeyValue("service", service.toString())
-                    .setCause(unexpected)
-                    .log("failed to process a Service");
+            LOG.atError().addKeyValue("service", service.toString()).setCause(e).log("failed to process a Service");
         }
     }
 
     /**
-     * JOSDK has read all caches: from now on the pools count, and a term may begin.
+     * Starts to apply the pool configuration. Call this once JOSDK has synced all caches, and before a term begins.
      *
-     * @param done is called on the reconciler's thread
+     * @param done is called on the reconciler thread afterwards
      */
     public void begin(Runnable done) {
         thread.execute(() -> {
             configuration.begin(this::configure);
             thread.every(
-                    PENDING_LINE,
+                    PENDING_LOG_INTERVAL,
                     () -> loop.ifPresent(current -> {
                         pending.log(current.waiting(), current::words);
-                        lookForOldConfiguration(current);
+                        scheduleLegacyConfigCheck(current);
                     }));
             done.run();
         });
     }
 
     private void configure(Config config, Map<String, Map<String, String>> namespaces) {
-        inForce = Optional.of(new InForce(config, namespaces));
-        decideOnAll();
+        effectiveConfig = Optional.of(new EffectiveConfig(config, namespaces));
+        reconcileAll();
     }
 
-    private void decideOnAll() {
+    private void reconcileAll() {
         if (lacksPools()) {
-            missingPools.whenKnown(this::putInForce);
+            legacyConfigLookup.whenKnown(this::applyConfig);
         } else {
-            putInForce();
+            applyConfig();
         }
     }
 
-    private void putInForce() {
-        inForce.ifPresent(now -> decide(current -> current.configure(now.config(), now.namespaces())));
+    private void applyConfig() {
+        effectiveConfig.ifPresent(now -> runInLoop(current -> current.configure(now.config(), now.namespaces())));
     }
 
-    /** Whether this controller leads and has no pool to give addresses from. */
+    /** Returns whether this controller is the leader and there is no pool. */
     private boolean lacksPools() {
         return loop.isPresent()
-                && inForce.filter(now -> now.config().pools().isEmpty()).isPresent();
+                && effectiveConfig.filter(now -> now.config().pools().isEmpty()).isPresent();
     }
 
-    private void lookForOldConfiguration(AssignmentLoop waiting) {
+    private void scheduleLegacyConfigCheck(AssignmentLoop waiting) {
         if (waiting.lacksPools()) {
-            missingPools.lookLater(
-                    () -> loop.ifPresent(current -> current.explainMissingPools(missingPools.oldConfigMap())));
+            legacyConfigLookup.lookLater(
+                    () -> loop.ifPresent(current -> current.explainMissingPools(legacyConfigLookup.oldConfigMap())));
         }
     }
 
-    /** Only the leader decides. */
-    private void decide(Consumer<AssignmentLoop> change) {
+    /** Applies a change to the loop and measures its duration. Does nothing unless this controller is the leader. */
+    private void runInLoop(Consumer<AssignmentLoop> change) {
         loop.ifPresent(current -> {
             long begun = System.nanoTime();
-            current.explainMissingPools(missingPools.oldConfigMap());
+            current.explainMissingPools(legacyConfigLookup.oldConfigMap());
             change.accept(current);
-            passes.observe(System.nanoTime() - begun);
-            lookForOldConfiguration(current);
+            reconcileDuration.observe(System.nanoTime() - begun);
+            scheduleLegacyConfigCheck(current);
         });
     }
 
     /** Starts the term once the watch shows the previous leader's last write. Any thread; returns at once. */
     @Override
     public void begun(Term term, Optional<String> lastWrite) {
-        long latest = System.nanoTime() + CATCH_UP.toNanos();
-        thread.execute(() -> beginWhenCaughtUp(term, lastWrite, latest));
+        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
+        thread.execute(() -> beginWhenCaughtUp(term, lastWrite, deadline));
     }
 
-    private void beginWhenCaughtUp(Term term, Optional<String> lastWrite, long latest) {
+    private void beginWhenCaughtUp(Term term, Optional<String> lastWrite, long deadline) {
         if (term.isOver() || requests.isShutdown()) {
             return;
         }
         boolean caughtUp = nodes.isPresent()
                 && speakers.announcers().isPresent()
-                && (lastWrite.isEmpty() || watched.hasSeen(lastWrite.get()));
-        if (!caughtUp && System.nanoTime() - latest < 0) {
-            thread.after(CATCH_UP_CHECK, () -> beginWhenCaughtUp(term, lastWrite, latest));
+                && (lastWrite.isEmpty() || serviceSource.hasSeen(lastWrite.get()));
+        if (!caughtUp && System.nanoTime() - deadline < 0) {
+            thread.after(CATCH_UP_POLL_INTERVAL, () -> beginWhenCaughtUp(term, lastWrite, deadline));
             return;
         }
         AssignmentReporter report = new AssignmentReporter(events::record);
@@ -281,42 +278,42 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 lbClass,
                 gracePeriod,
                 annotationCopies,
-                watched,
+                serviceSource,
                 new HomePlanner.ClusterInputs(
-                        () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), watched::revision),
+                        () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), serviceSource::revision),
                 thread,
                 requests,
                 new ApiStatusWriter(term),
                 report,
                 () -> ThreadLocalRandom.current().nextDouble(),
-                this::measureSoon);
+                this::scheduleCount);
         loop = Optional.of(begun);
         nodes.ifPresent(begun::setNodes);
         begun.setOlderSpeakers(speakers.hasOlderSpeakers());
-        if (gap.isOpen()) {
+        if (relist.isOpen()) {
             begun.hold();
         }
         listener.begun(term);
-        decideOnAll();
-        corrections = Optional.of(new HomeMoveScheduler(thread, requests, speakers, begun, homeCorrectionDelay));
-        deciding = true;
+        reconcileAll();
+        homeMoves = Optional.of(new HomeMoveScheduler(thread, requests, speakers, begun, homeCorrectionDelay));
+        leading = true;
     }
 
-    /** Whether a term has begun, with all statuses read, and is not over. Any thread. */
+    /** Returns whether a term is in progress and all statuses have been read. Any thread. */
     public boolean leads() {
-        return deciding;
+        return leading;
     }
 
-    /** The term is over: everything decided in it is dropped. Any thread; returns at once. */
+    /** Ends the term and discards its state. Any thread; returns at once. */
     @Override
     public void ended(Term term) {
         thread.execute(() -> loop.ifPresent(ending -> {
-            deciding = false;
+            leading = false;
             rejectedWrites = Map.of();
             ending.end();
             loop = Optional.empty();
-            corrections.ifPresent(HomeMoveScheduler::end);
-            corrections = Optional.empty();
+            homeMoves.ifPresent(HomeMoveScheduler::end);
+            homeMoves = Optional.empty();
             allocatorMetrics.show(Map.of());
             pending.clear();
             listener.ended();
@@ -331,22 +328,22 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** The readiness, version or report of this node's speaker has changed. Any thread; returns at once. */
+    /** Handles a change in the readiness, version or report of this node's speaker. Any thread; returns at once. */
     public void speakerChanged(String node) {
         thread.execute(() -> {
             loop.ifPresent(current -> current.setOlderSpeakers(speakers.hasOlderSpeakers()));
-            corrections.ifPresent(current -> current.reportChanged(node));
+            homeMoves.ifPresent(current -> current.reportChanged(node));
         });
     }
 
     /** Returns the listener that must be notified when all Services are relisted. */
     public Listings.Listener listings() {
-        return gap;
+        return relist;
     }
 
-    /** All Services as last seen; none before the cache is there. Any thread. */
+    /** Returns all cached Services; none before the cache exists. Any thread. */
     public List<Service> services() {
-        return watched.seen();
+        return serviceSource.seen();
     }
 
     /** Returns the API server's message for each Service whose status update is being rejected. Any thread. */
@@ -354,9 +351,9 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         return rejectedWrites;
     }
 
-    /** A Service as last seen. Any thread. */
+    /** Returns a cached Service. Any thread. */
     public Optional<Service> service(ServiceKey key) {
-        return watched.isRead() ? watched.get(key) : Optional.empty();
+        return serviceSource.isRead() ? serviceSource.get(key) : Optional.empty();
     }
 
     /**
@@ -364,7 +361,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
      * block.
      */
     public void follow(Consumer<ServiceKey> follower) {
-        watched.follow(follower);
+        serviceSource.follow(follower);
     }
 
     /**
@@ -376,47 +373,47 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         long end = System.nanoTime() + limit.toNanos();
         thread.execute(() -> {
             loop.ifPresent(AssignmentLoop::end);
-            corrections.ifPresent(HomeMoveScheduler::end);
+            homeMoves.ifPresent(HomeMoveScheduler::end);
             requests.shutdown();
         });
         boolean done = requests.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS);
-        CountDownLatch told = new CountDownLatch(1);
-        thread.execute(told::countDown); // after what the ended writes have queued
-        done &= told.await(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+        CountDownLatch drained = new CountDownLatch(1);
+        thread.execute(drained::countDown); // Runs after the result handlers of the finished writes.
+        done &= drained.await(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         if (!done) {
             LOG.atWarn().addKeyValue("waitedMs", limit.toMillis()).log("a write did not finish in time");
         }
         return done;
     }
 
-    private void deleted(Service gone) {
-        ServiceKey service = ServiceViews.key(gone);
-        boolean hadAddress = gone.annotations().containsKey(ServiceAnnotations.ALLOCATED_FROM);
+    private void deleted(Service removed) {
+        ServiceKey service = ServiceViews.key(removed);
+        boolean hadAddress = removed.annotations().containsKey(ServiceAnnotations.ALLOCATED_FROM);
         thread.execute(() -> {
             clientMetrics.updated();
-            gap.gone(hadAddress);
-            decide(current -> current.deleted(service));
+            relist.gone(hadAddress);
+            runInLoop(current -> current.deleted(service));
         });
     }
 
     private void changedWhileDeleted(ServiceKey service) {
         thread.execute(() -> {
             clientMetrics.updated();
-            decide(current -> current.changed(service));
+            runInLoop(current -> current.changed(service));
         });
     }
 
-    private void measureSoon() {
-        if (!measuring) {
-            measuring = true;
-            thread.after(MEASURE_AFTER, () -> {
-                measuring = false;
-                loop.ifPresent(this::measure);
+    private void scheduleCount() {
+        if (!countScheduled) {
+            countScheduled = true;
+            thread.after(POOL_COUNT_DELAY, () -> {
+                countScheduled = false;
+                loop.ifPresent(this::publishCounts);
             });
         }
     }
 
-    private void measure(AssignmentLoop current) {
+    private void publishCounts(AssignmentLoop current) {
         SortedMap<String, PoolCounters> counters = current.counters();
         allocatorMetrics.show(counters);
         listener.counted(counters);

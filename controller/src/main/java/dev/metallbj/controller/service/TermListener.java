@@ -24,7 +24,7 @@ public interface TermListener {
      */
     void counted(SortedMap<String, PoolCounters> pools);
 
-    /** This controller does not lead any more; nothing is sent from now on. */
+    /** Called when this controller loses the leadership. No write may be sent afterwards. */
     void ended();
 
     /** Returns a listener that notifies this one and then {@code second}. */

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Long random histories, compared after every step with a model that goes through every address, and with what must always hold. The
- * seeds are fixed: a failure names its own.
+ * Long random histories, compared after every step with a model that goes through every address, and with what must
+ * always hold. The seeds are fixed: a failure names its own.
  */
 class AllocatorHistoryTest {
     private static final int HISTORIES = 40;

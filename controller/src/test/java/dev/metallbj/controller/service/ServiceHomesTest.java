@@ -30,7 +30,10 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Homes of addresses, decided and written with the real loop, and an API server that is played. Writes are done at once. */
+/**
+ * Homes of addresses, decided and written with the real loop, and an API server that is played. Writes are done at
+ * once.
+ */
 class ServiceHomesTest {
     private static final L2Advertisement FOR_ALL =
             new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -488,8 +491,8 @@ class ServiceHomesTest {
         thread.execute(future);
         try {
             return future.get();
-        } catch (Exception failed) {
-            throw new AssertionError(failed);
+        } catch (Exception e) {
+            throw new AssertionError(e);
         }
     }
 }

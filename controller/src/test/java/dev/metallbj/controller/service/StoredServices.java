@@ -30,7 +30,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What API server and watch are to the loop, for thousands of Services: keeps them, takes writes, and counts. The real one is in the lab's tests. */
+/**
+ * What API server and watch are to the loop, for thousands of Services: keeps them, takes writes, and counts. The real
+ * one is in the lab's tests.
+ */
 final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
 
     private final Map<ServiceKey, Service> stored = new ConcurrentHashMap<>();
@@ -151,7 +154,7 @@ final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
     public Outcome write(StatusChange change) {
         try {
             stalled.await();
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         Service old = stored.get(change.service());

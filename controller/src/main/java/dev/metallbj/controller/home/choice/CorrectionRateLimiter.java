@@ -20,25 +20,25 @@ public final class CorrectionRateLimiter {
     /** An entry takes about 100 bytes. One command can edit all Services, and only the latest are remembered then. */
     static final int REMEMBERED = 1_000;
 
-    private record Answered(String text, long since, int times) {}
+    private record Corrections(String text, long since, int times) {}
 
-    private final LinkedHashMap<ServiceKey, Answered> answered = new LinkedHashMap<>();
+    private final LinkedHashMap<ServiceKey, Corrections> corrections = new LinkedHashMap<>();
 
     /** Returns whether one more correction is allowed, and counts it if so. */
     public boolean tryAcquire(ServiceKey service, String text, long now) {
-        Answered before = answered.get(service);
+        Corrections before = corrections.get(service);
         if (before == null || !before.text.equals(text) || now - before.since > WINDOW.toNanos()) {
-            answered.remove(service);
-            answered.put(service, new Answered(text, now, 1));
-            if (answered.size() > REMEMBERED) {
-                answered.pollFirstEntry();
+            corrections.remove(service);
+            corrections.put(service, new Corrections(text, now, 1));
+            if (corrections.size() > REMEMBERED) {
+                corrections.pollFirstEntry();
             }
             return true;
         }
         if (before.times >= ANSWERS) {
             return false;
         }
-        answered.put(service, new Answered(text, before.since, before.times + 1));
+        corrections.put(service, new Corrections(text, before.since, before.times + 1));
         return true;
     }
 }

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides when a Service's home node moves to the node that announces it (behaviour 3.6). A single report is not enough:
- * a node that was isolated announces every IP, and its report can reach the API server after it has withdrawn them.
+ * Decides when a Service's home node moves to the node that announces it (behaviour 3.6). A single report is not
+ * enough: a node that was isolated announces every IP, and its report can reach the API server after it has withdrawn
+ * them.
  *
  * <p>Pure and not thread-safe. Times are monotonic nanoseconds on the controller's clock.
  */

@@ -2,7 +2,7 @@ package dev.metallbj.controller.home.choice;
 
 import java.util.Optional;
 
-/** Whose word counts about the home of a Service's addresses (behaviour 3.6). */
+/** Decides which input determines the home node of a Service's IPs (behaviour 3.6). */
 public final class HomeRule {
     private HomeRule() {}
 
@@ -34,18 +34,18 @@ public final class HomeRule {
     /** The requests that a user can make. */
     public enum Request {
         NOTHING,
-        /** The node that is written. */
+        /** The user requests the node that is stored on the Service. */
         THIS_NODE,
-        /** Another one, if that spreads addresses more evenly. */
+        /** The user requests another node, if that spreads the IPs more evenly. */
         ANY_NODE
     }
 
     /** The decision about the home node. */
     public sealed interface Verdict {
-        /** Whatever is written. */
+        /** The stored home node stays. */
         record AsItIs() implements Verdict {}
 
-        /** This node. */
+        /** This node becomes the home node. */
         record Node(String name) implements Verdict {}
 
         /** The candidate that is home to the fewest IPs; {@code present} wins ties. */

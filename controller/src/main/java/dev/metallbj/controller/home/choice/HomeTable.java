@@ -72,19 +72,19 @@ public final class HomeTable {
      */
     public Optional<String> fewest(List<String> candidates, List<IpAddress> addresses, Optional<String> present) {
         List<String> own = homes(addresses);
-        List<String> equals = new ArrayList<>();
+        List<String> tied = new ArrayList<>();
         int fewest = Integer.MAX_VALUE;
         for (String node : candidates) {
             int others = count(node) - (own.isEmpty() ? 0 : Collections.frequency(own, node));
             if (others < fewest) {
-                equals.clear();
+                tied.clear();
                 fewest = others;
             }
             if (others == fewest) {
-                equals.add(node);
+                tied.add(node);
             }
         }
-        return present.filter(equals::contains).or(() -> NodeOrder.lowestHash(addresses.getFirst(), equals));
+        return present.filter(tied::contains).or(() -> NodeOrder.lowestHash(addresses.getFirst(), tied));
     }
 
     private List<String> homes(List<IpAddress> addresses) {

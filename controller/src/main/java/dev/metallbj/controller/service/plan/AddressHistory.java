@@ -45,7 +45,7 @@ public final class AddressHistory {
         // An annotation that starts with the IPs in the status was written by an earlier release for this Service. Its
         // IPs from pools that do not exist at the moment are kept, because those pools can return.
         boolean isMigrated = startsWith(service.state().historyAnnotation().orElse(""), service.ingress());
-        Set<IpAddress> all = new LinkedHashSet<>(addresses(now));
+        Set<IpAddress> all = new LinkedHashSet<>(parseAll(now));
         all.addAll(merge(
                 service,
                 address -> isAvailableAnyway(service, address, allocator)
@@ -101,7 +101,7 @@ public final class AddressHistory {
         if (!namesOwner(service)) {
             annotated.removeIf(acceptsFromAnnotation.negate());
         }
-        Set<IpAddress> all = new LinkedHashSet<>(addresses(service.ingress()));
+        Set<IpAddress> all = new LinkedHashSet<>(parseAll(service.ingress()));
         if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
             all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.
         }
@@ -125,7 +125,7 @@ public final class AddressHistory {
         return addresses;
     }
 
-    private static List<IpAddress> addresses(List<String> texts) {
+    private static List<IpAddress> parseAll(List<String> texts) {
         return texts.stream().flatMap(text -> IpAddress.tryParse(text).stream()).toList();
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param condition the new condition; empty to remove it
  */
 public record DesiredStatus(List<String> ingress, Optional<String> pool, Optional<AssignedCondition> condition) {
-    /** Whether it changes the condition only. */
+    /** Returns whether only the condition changes. */
     public boolean leavesAddresses(ServiceView service) {
         return ingress.equals(service.ingress())
                 && !service.foreignIngress()
@@ -30,8 +30,8 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
         if (condition.isEmpty() || !leavesAddresses(service)) {
             return false;
         }
-        boolean sameInOtherWords =
+        boolean onlyReworded =
                 service.condition().isPresent() && service.condition().get().agreesWith(condition.get());
-        return sameInOtherWords || condition.get().reason().equals(PendingReason.NO_POOLS.condition());
+        return onlyReworded || condition.get().reason().equals(PendingReason.NO_POOLS.condition());
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 /**
  * The decision for one Service. The allocator has already been changed, and the caller carries out the rest.
  *
- * @param service the Service's namespace and name
  * @param write empty if nothing needs to be written
  * @param events the Events to emit once the write has succeeded. Without a write, they were emitted when the condition
  *     was written; for a Service without a condition, the caller must avoid repeating them

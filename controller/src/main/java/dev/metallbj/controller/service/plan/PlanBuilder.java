@@ -25,7 +25,7 @@ final class PlanBuilder {
     private final Optional<Assignment> before;
     private final List<ServiceEvent> events = new ArrayList<>();
 
-    /** @param allocator as it is before the pass */
+    /** Creates the builder. Call this before the pass changes the allocator. */
     PlanBuilder(Allocator allocator, ServiceView service) {
         this.allocator = allocator;
         this.service = service;
@@ -42,16 +42,16 @@ final class PlanBuilder {
     }
 
     Plan refused(Waiting waiting, String problem) {
-        String told = told(problem);
-        events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + told));
-        return pending(waiting, told);
+        String message = told(problem);
+        events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + message));
+        return pending(waiting, message);
     }
 
     String told(String text) {
         return PlanMessages.withOverruled(text, service.annotations());
     }
 
-    /** Leaves addresses and annotation as they are, whatever they are. */
+    /** Returns a plan that reports an invalid Service, and leaves its IPs and pool annotation unchanged. */
     Plan untouched(ServiceEvent event) {
         events.add(event);
         Waiting waiting = new Waiting.ForCorrection();
@@ -68,15 +68,15 @@ final class PlanBuilder {
     Plan pending(Waiting waiting, String problem) {
         allocator.unassign(key);
         AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
-        boolean said = hasNoAddress() && condition.isSaidIn(service);
+        boolean upToDate = hasNoAddress() && condition.isSaidIn(service);
         return plan(
-                said
+                upToDate
                         ? Optional.empty()
                         : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.of(condition))),
                 Optional.of(waiting));
     }
 
-    /** It is no load balancer any more. */
+    /** Returns the plan for a Service that is no longer of type LoadBalancer. */
     Plan cleaned() {
         allocator.unassign(key);
         boolean clean = hasNoAddress() && service.condition().isEmpty();
@@ -101,7 +101,7 @@ final class PlanBuilder {
     Plan settled(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
         Optional<String> pool = Optional.of(assignment.pool());
         boolean written = statusLists(assignment.addresses());
-        if (written && service.annotations().allocatedFrom().equals(pool) && suffices(condition)) {
+        if (written && service.annotations().allocatedFrom().equals(pool) && isConditionUpToDate(condition)) {
             return plan(Optional.empty(), waiting);
         }
         List<String> ingress = written
@@ -111,12 +111,12 @@ final class PlanBuilder {
     }
 
     // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.
-    private boolean suffices(AssignedCondition condition) {
+    private boolean isConditionUpToDate(AssignedCondition condition) {
         return condition.isSaidIn(service)
                 || service.condition().isEmpty() && !condition.reason().equals(PendingReason.INVALID.condition());
     }
 
-    // By meaning: another spelling of the same IPv6 address is no reason to write.
+    // Compares parsed IPs, because another spelling of the same IPv6 address needs no write.
     private boolean statusLists(List<IpAddress> addresses) {
         List<String> ingress = service.ingress();
         if (ingress.size() != addresses.size() || service.foreignIngress()) {
@@ -131,8 +131,8 @@ final class PlanBuilder {
     }
 
     /** Warns about a node IP, which is assigned only on request or as a last resort. */
-    private void warnOfNodes(Assignment given) {
-        for (IpAddress address : given.addresses()) {
+    private void warnAboutNodeIps(Assignment assignment) {
+        for (IpAddress address : assignment.addresses()) {
             if (!service.ingress().contains(address.toString())) {
                 allocator
                         .nodeOf(address)
@@ -146,7 +146,7 @@ final class PlanBuilder {
             for (String annotation : service.annotations().deprecated()) {
                 events.add(warning("deprecatedAnnotation", PlanMessages.deprecated(annotation, service.annotations())));
             }
-            allocator.assignment(key).ifPresent(this::warnOfNodes);
+            allocator.assignment(key).ifPresent(this::warnAboutNodeIps);
         }
         return new Plan(key, write, List.copyOf(events), waiting, before, allocator.assignment(key));
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class PlanMessages {
     private PlanMessages() {}
 
-    /** @param oldConfigMap a configuration that is not read any more */
+    /** @param oldConfigMap the legacy ConfigMap to mention, if there is one */
     static String noPools(Optional<String> oldConfigMap) {
         return "no available IPs: there is no IPAddressPool. "
                 + oldConfigMap
@@ -37,7 +37,10 @@ public final class PlanMessages {
         return assigned(assignment) + ", but no " + missing + " address: " + refusal.message();
     }
 
-    /** The refusal of a second IP covers only the Service's own pool, although another pool may have both families. */
+    /**
+     * Appends a hint, because the failure to add a second IP covers only the Service's own pool, although another pool
+     * may have both families.
+     */
     static String withOtherPoolHint(String text) {
         return text
                 + " Both IPs must come from one pool; to move the Service to another pool, name it in the annotation"
@@ -72,7 +75,7 @@ public final class PlanMessages {
                 : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + Truncation.quoteAll(lost);
     }
 
-    /** Which addresses a Service needs. */
+    /** Describes which IPs a Service needs. */
     static String wanted(Families families) {
         return switch (families) {
             case IPV4 -> "its cluster IP is IPv4, so it needs one IPv4 address";
@@ -89,7 +92,7 @@ public final class PlanMessages {
                 : text;
     }
 
-    /** With a sentence on annotations that another one makes void, if there are any. */
+    /** Appends a sentence about deprecated annotations that are overridden, if there are any. */
     public static String withOverruled(String text, ServiceAnnotations annotations) {
         List<String> overruled = annotations.overruled();
         if (overruled.isEmpty()) {

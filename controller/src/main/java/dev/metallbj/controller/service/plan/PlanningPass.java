@@ -41,10 +41,10 @@ final class PlanningPass {
     private final Applicant applicant;
     private final Optional<String> oldConfigMap;
     private final Optional<Moment> moment;
-    private final PlanBuilder outcome;
+    private final PlanBuilder builder;
 
     /**
-     * When it is.
+     * The inputs for grace periods.
      *
      * @param now monotonic nanoseconds
      */
@@ -63,36 +63,36 @@ final class PlanningPass {
         this.applicant = service.applicant();
         this.oldConfigMap = oldConfigMap;
         this.moment = moment;
-        this.outcome = new PlanBuilder(allocator, service);
+        this.builder = new PlanBuilder(allocator, service);
     }
 
     /** @param present the Service's current IPs, normally from its status */
     Plan run(List<String> present) {
         if (!service.isLoadBalancer()) {
-            return outcome.cleaned();
+            return builder.cleaned();
         }
         if (service.clusterIps().isEmpty()) {
-            return outcome.pending(new Waiting.ForCorrection(), "the service has no cluster IP yet");
+            return builder.pending(new Waiting.ForCorrection(), "the service has no cluster IP yet");
         }
-        Optional<Waiting> poolIsBack = untilPoolIsBack(present);
-        if (poolIsBack.isPresent()) {
-            return outcome.plan(Optional.empty(), poolIsBack);
+        Optional<Waiting> poolGrace = gracePeriodForMissingPool(present);
+        if (poolGrace.isPresent()) {
+            return builder.plan(Optional.empty(), poolGrace);
         }
         if (!allocator.hasPools()) {
-            return outcome.refused(
+            return builder.refused(
                     new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
         }
         if (service.ipFamilyPolicy().equals("RequireDualStack")
                 && service.clusterIps().size() < 2) {
             String ips = "[" + String.join(" ", service.clusterIps()) + "]";
-            return outcome.untouched(
+            return builder.untouched(
                     warning("not enough clusterips", "Service requires dual stack but not enough clusterips " + ips));
         }
-        List<IpAddress> current = readable(present);
+        List<IpAddress> current = parseCurrent(present);
         return switch (ClusterFamilies.of(service)) {
-            case ClusterFamilies.Unknown(String problem) when current.isEmpty() -> outcome.refused(problem);
+            case ClusterFamilies.Unknown(String problem) when current.isEmpty() -> builder.refused(problem);
             case ClusterFamilies.Unknown(String problem) ->
-                outcome.untouched(warning(
+                builder.untouched(warning(
                         "noclusterIPsIPFamily",
                         "Failed to retrieve ClusterIPs IPFamily for " + Truncation.quoteAll(service.clusterIps()) + " "
                                 + service.clusterIps().getFirst() + ": " + problem));
@@ -100,14 +100,14 @@ final class PlanningPass {
         };
     }
 
-    private List<IpAddress> readable(List<String> present) {
+    private List<IpAddress> parseCurrent(List<String> present) {
         if (present.isEmpty()) {
             return List.of();
         }
         return switch (ParsedAddresses.of(present)) {
             case ParsedAddresses.Good good -> good.addresses();
             case ParsedAddresses.Bad bad -> {
-                outcome.addEvent(warning(
+                builder.addEvent(warning(
                         "nolbIPsIPFamily",
                         "Failed to retrieve LBIPs IPFamily for " + Truncation.quoteAll(present) + ": "
                                 + bad.problem()));
@@ -119,53 +119,55 @@ final class PlanningPass {
     private Plan converge(ClusterFamilies.Known known, List<IpAddress> current) {
         Families families = known.families();
         RequestedAddresses requested = RequestedAddresses.of(service);
-        Optional<Allocation> whole = current.isEmpty() || !known.allow(current)
+        Optional<Allocation> keptAll = current.isEmpty() || !known.allow(current)
                 ? Optional.empty()
                 : Optional.of(allocator.assign(applicant, current));
-        if (whole.isPresent() && whole.get() instanceof Refusal refusal) {
-            Optional<Waiting> othersFollow = untilOthersFollow(refusal, current);
-            if (othersFollow.isPresent()) {
+        if (keptAll.isPresent() && keptAll.get() instanceof Refusal refusal) {
+            Optional<Waiting> sharingGrace = gracePeriodForSharedIp(refusal, current);
+            if (sharingGrace.isPresent()) {
                 allocator.unassign(key);
-                rest(current, families); // where it is alone, nobody else may come meanwhile
-                return outcome.plan(Optional.empty(), othersFollow);
+                keepOne(
+                        current,
+                        families); // Reserve the IPs that it does not share, so that no other Service gets them.
+                return builder.plan(Optional.empty(), sharingGrace);
             }
-            outcome.addEvent(normal(
+            builder.addEvent(normal(
                     "ClearAssignment",
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
                             + refusal.message()));
         }
-        Optional<Assignment> kept = whole.filter(Assignment.class::isInstance).map(Assignment.class::cast);
+        Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         return switch (requested) {
-            case Invalid(String problem) -> unreadable(kept.or(() -> rest(current, families)), problem);
+            case Invalid(String problem) -> keepAfterInvalidRequest(kept.or(() -> keepOne(current, families)), problem);
             case These _, None _
-            when kept.isPresent() && meets(kept.get(), requested, families) ->
-                complete(inWrittenOrder(kept.get(), requested), families, current);
+            when kept.isPresent() && satisfiesRequest(kept.get(), requested, families) ->
+                addSecondFamily(sortForStatus(kept.get(), requested), families, current);
             case These(List<IpAddress> addresses) -> assign(addresses, families, current);
             case None _ -> choose(families, current);
         };
     }
 
-    /** A request that cannot be read changes nothing. */
-    private Plan unreadable(Optional<Assignment> kept, String problem) {
+    /** Handles an invalid request. The Service keeps its IPs. */
+    private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
         if (kept.isEmpty()) {
-            return outcome.refused(problem);
+            return builder.refused(problem);
         }
-        outcome.addEvent(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
-        return outcome.settled(
+        builder.addEvent(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
+        return builder.settled(
                 kept.get(),
                 Optional.of(new Waiting.ForCorrection()),
                 AssignedCondition.partly(
-                        PendingReason.INVALID, outcome.told(PlanMessages.keptInvalid(kept.get(), problem))));
+                        PendingReason.INVALID, builder.told(PlanMessages.keptInvalid(kept.get(), problem))));
     }
 
     /** Assigns the first of these IPs that the Service may have on its own. */
-    private Optional<Assignment> rest(List<IpAddress> current, Families families) {
+    private Optional<Assignment> keepOne(List<IpAddress> current, Families families) {
         return families == Families.DUAL_BUT_SINGLE_STACK
                 ? Optional.empty()
-                : known(current).takeOne(families);
+                : previousAddresses(current).takeOne(families);
     }
 
-    private PreviousAddressAssigner known(Collection<IpAddress> addresses) {
+    private PreviousAddressAssigner previousAddresses(Collection<IpAddress> addresses) {
         return new PreviousAddressAssigner(
                 allocator, applicant, service.annotations().addressPool(), addresses);
     }
@@ -181,37 +183,37 @@ final class PlanningPass {
         return history;
     }
 
-    /** Whether the pool that it is from may only be gone for a moment. */
-    private Optional<Waiting> untilPoolIsBack(List<String> present) {
+    /** Starts a grace period if the Service's pool is missing, because the pool may only be being replaced. */
+    private Optional<Waiting> gracePeriodForMissingPool(List<String> present) {
         String pool = service.annotations().allocatedFrom().orElse("");
         if (moment.isEmpty()
                 || present.isEmpty()
                 || pool.isEmpty()
                 || allocator.hasPool(pool)
                 || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Good(List<IpAddress> current))
-                || !asksForNothingElse(current, pool)
+                || !requestsNothingElse(current, pool)
                 || current.stream().allMatch(address -> isInPool(address))) {
             return Optional.empty();
         }
-        return returning(
+        return waitUntil(
                 List.of(),
                 moment.get().gracePeriod().untilPoolIsBack(pool, moment.get().now()));
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
-    private Optional<Waiting> untilOthersFollow(Refusal refusal, List<IpAddress> current) {
+    private Optional<Waiting> gracePeriodForSharedIp(Refusal refusal, List<IpAddress> current) {
         if (moment.isEmpty()
                 || !(refusal instanceof Refusal.AddressInUse)
                 || !allocator.couldAgree(applicant, current)
-                || !asksForNothingElse(current, allocator.poolOf(current).orElse(""))) {
+                || !requestsNothingElse(current, allocator.poolOf(current).orElse(""))) {
             return Optional.empty();
         }
-        return returning(
+        return waitUntil(
                 current,
                 moment.get().gracePeriod().untilOthersFollow(key, moment.get().now()));
     }
 
-    private static Optional<Waiting> returning(List<IpAddress> shared, OptionalLong until) {
+    private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {
         return until.isPresent() ? Optional.of(new Waiting.ForReturn(shared, until.getAsLong())) : Optional.empty();
     }
 
@@ -219,14 +221,14 @@ final class PlanningPass {
         return allocator.poolOf(List.of(address)).isPresent();
     }
 
-    private boolean asksForNothingElse(List<IpAddress> current, String pool) {
-        String asked = service.annotations().addressPool();
-        return (asked.isEmpty() || asked.equals(pool))
+    private boolean requestsNothingElse(List<IpAddress> current, String pool) {
+        String requestedPool = service.annotations().addressPool();
+        return (requestedPool.isEmpty() || requestedPool.equals(pool))
                 && (!(RequestedAddresses.of(service) instanceof These(List<IpAddress> addresses))
                         || current.containsAll(addresses));
     }
 
-    private boolean meets(Assignment kept, RequestedAddresses requested, Families families) {
+    private boolean satisfiesRequest(Assignment kept, RequestedAddresses requested, Families families) {
         String pool = service.annotations().addressPool();
         if (!pool.isEmpty() && !pool.equals(kept.pool())) {
             return false;
@@ -240,7 +242,7 @@ final class PlanningPass {
     private Plan assign(List<IpAddress> addresses, Families families, List<IpAddress> current) {
         String list = Truncation.quoteAll(addresses);
         if (!families.sameAs(Families.of(addresses))) {
-            return refusedRequest(
+            return rejectRequest(
                     new Waiting.ForCorrection(),
                     "requested loadBalancer IP(s) " + list + " does not match the ipFamily of the service: "
                             + PlanMessages.wanted(families),
@@ -249,61 +251,66 @@ final class PlanningPass {
                     current);
         }
         String pool = service.annotations().addressPool();
-        Optional<String> place = allocator.poolOf(addresses);
-        if (!pool.isEmpty() && place.isPresent() && !place.get().equals(pool)) {
-            return outcome.refused(
+        Optional<String> found = allocator.poolOf(addresses);
+        if (!pool.isEmpty() && found.isPresent() && !found.get().equals(pool)) {
+            return builder.refused(
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
-                            + ": it is from the pool \"" + place.get() + "\"");
+                            + ": it is from the pool \"" + found.get() + "\"");
         }
-        return switch (allocator.assign(applicant, inWrittenOrder(addresses))) {
+        return switch (allocator.assign(applicant, sortForStatus(addresses))) {
             case Refusal refusal ->
-                refusedRequest(
-                        Waiting.after(refusal, addresses, families, shares()),
+                rejectRequest(
+                        Waiting.after(refusal, addresses, families, hasSharingKey()),
                         refusal.message(),
                         addresses,
                         families,
                         current);
             case Assignment assignment -> {
-                outcome.addEvent(normal("IPAllocated", "Assigned IP " + list + inPlaceOf(assignment, current)));
-                yield outcome.settled(assignment);
+                builder.addEvent(normal("IPAllocated", "Assigned IP " + list + describeReplaced(assignment, current)));
+                yield builder.settled(assignment);
             }
         };
     }
 
     /** Handles a request that cannot be satisfied. The Service keeps those requested IPs that it already has. */
-    private Plan refusedRequest(
+    private Plan rejectRequest(
             Waiting waiting, String problem, List<IpAddress> requested, Families families, List<IpAddress> current) {
         List<IpAddress> had = new ArrayList<>(current);
         had.retainAll(requested);
-        Optional<Assignment> kept = rest(had, families);
+        Optional<Assignment> kept = keepOne(had, families);
         if (kept.isEmpty()) {
-            return outcome.refused(waiting, problem);
+            return builder.refused(waiting, problem);
         }
-        String told = outcome.told(PlanMessages.keptPart(kept.get(), problem));
-        outcome.addEvent(
-                warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + outcome.told(problem)));
-        return outcome.settled(kept.get(), Optional.of(waiting), AssignedCondition.partly(waiting.reason(), told));
+        String message = builder.told(PlanMessages.keptPart(kept.get(), problem));
+        builder.addEvent(
+                warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + builder.told(problem)));
+        return builder.settled(kept.get(), Optional.of(waiting), AssignedCondition.partly(waiting.reason(), message));
     }
 
     /** Assigns previous IPs if possible, and otherwise free ones. */
     private Plan choose(Families families, List<IpAddress> current) {
         if (families != Families.DUAL_BUT_SINGLE_STACK) {
-            Optional<Assignment> again = known(history(current)).take(families, current);
-            if (again.isPresent()) {
+            Optional<Assignment> previousAssignment =
+                    previousAddresses(history(current)).take(families, current);
+            if (previousAssignment.isPresent()) {
                 boolean losesFamily = families.preferDual()
                         && current.size() == 2
-                        && again.get().addresses().size() == 1
+                        && previousAssignment.get().addresses().size() == 1
                         && allocator.poolOf(current).isEmpty();
-                return given(losesFamily ? bothFamilies(again.get(), current) : again.get(), families, current);
+                return reportAllocation(
+                        losesFamily ? moveToDualStackPool(previousAssignment.get(), current) : previousAssignment.get(),
+                        families,
+                        current);
             }
         }
         allocator.unassign(key);
         return switch (choose(families)) {
             case Refusal refusal ->
                 families == Families.DUAL
-                        ? oneOfTwo(refusal, current)
-                        : outcome.refused(Waiting.after(refusal, List.of(), families, shares()), refusal.message());
-            case Assignment assignment -> given(assignment, families, current);
+                        ? keepOneOfTwo(refusal, current)
+                        : builder.refused(
+                                Waiting.after(refusal, List.of(), families, hasSharingKey()), refusal.message());
+            case Assignment assignment -> reportAllocation(assignment, families, current);
         };
     }
 
@@ -311,8 +318,8 @@ final class PlanningPass {
      * A pool change has taken one of two IPs. The clients of that family matter more than the IP that remains, so the
      * Service moves to a pool that has both families, if there is one.
      */
-    private Assignment bothFamilies(Assignment remaining, List<IpAddress> current) {
-        Optional<Assignment> previous = known(history(current)).take(Families.DUAL, current);
+    private Assignment moveToDualStackPool(Assignment remaining, List<IpAddress> current) {
+        Optional<Assignment> previous = previousAddresses(history(current)).take(Families.DUAL, current);
         if (previous.isPresent()) {
             return previous.get();
         }
@@ -322,41 +329,42 @@ final class PlanningPass {
                 : (Assignment) allocator.assign(applicant, remaining.addresses());
     }
 
-    private Plan given(Assignment assignment, Families families, List<IpAddress> current) {
-        outcome.addEvent(normal(
+    private Plan reportAllocation(Assignment assignment, Families families, List<IpAddress> current) {
+        builder.addEvent(normal(
                 "IPAllocated",
-                "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + inPlaceOf(assignment, current)));
-        return complete(assignment, families, current);
+                "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + describeReplaced(assignment, current)));
+        return addSecondFamily(assignment, families, current);
     }
 
-    private String inPlaceOf(Assignment assignment, List<IpAddress> current) {
+    private String describeReplaced(Assignment assignment, List<IpAddress> current) {
         SequencedSet<IpAddress> history = history(current);
         List<IpAddress> lost = new ArrayList<>();
         for (IpAddress now : assignment.addresses()) {
-            last(now.family(), history)
+            latestOfFamily(now.family(), history)
                     .filter(before -> !assignment.addresses().contains(before))
                     .ifPresent(lost::add);
         }
         return PlanMessages.inPlaceOf(lost);
     }
 
-    /** The address of this family that it has had until now, or before it had none. */
-    private static Optional<IpAddress> last(IpFamily family, SequencedSet<IpAddress> history) {
+    /** Returns the Service's current or most recent IP of this family. */
+    private static Optional<IpAddress> latestOfFamily(IpFamily family, SequencedSet<IpAddress> history) {
         return history.stream().filter(address -> address.family() == family).findFirst();
     }
 
-    /** It needs two addresses, and no pool can give both. The one that it has is no worse for that. */
-    private Plan oneOfTwo(Refusal refusal, List<IpAddress> current) {
+    /** Handles a Service that requires both families when no pool has them. It keeps the one IP that it has. */
+    private Plan keepOneOfTwo(Refusal refusal, List<IpAddress> current) {
         Waiting waiting = Waiting.after(refusal, List.of(), Families.DUAL, true);
-        Optional<Assignment> kept = rest(current, Families.DUAL);
+        Optional<Assignment> kept = keepOne(current, Families.DUAL);
         if (kept.isEmpty()) {
-            return outcome.refused(Waiting.after(refusal, List.of(), Families.DUAL, shares()), refusal.message());
+            return builder.refused(
+                    Waiting.after(refusal, List.of(), Families.DUAL, hasSharingKey()), refusal.message());
         }
         // It can use either a second IP or a new pair, so it cannot share a queue with other pending Services.
-        Waiting forBoth = waiting instanceof Waiting.ForPools place
-                ? new Waiting.ForPools(place.pools(), Families.DUAL, true, true)
+        Waiting forBoth = waiting instanceof Waiting.ForPools found
+                ? new Waiting.ForPools(found.pools(), Families.DUAL, true, true)
                 : new Waiting.ForConfiguration(PendingReason.SECOND_FAMILY_MISSING);
-        return withoutSecond(kept.get(), refusal, "RequireDualStack", forBoth, current);
+        return reportMissingFamily(kept.get(), refusal, "RequireDualStack", forBoth, current);
     }
 
     private Allocation choose(Families families) {
@@ -365,77 +373,77 @@ final class PlanningPass {
             return allocator.allocateFromPool(applicant, families, annotations.addressPool());
         }
         if (annotations.formerlyFrom().isPresent()) {
-            Allocation again = allocator.allocateFromPool(
+            Allocation previousAssignment = allocator.allocateFromPool(
                     applicant, families, annotations.formerlyFrom().get());
-            if (again instanceof Assignment) {
-                return again;
+            if (previousAssignment instanceof Assignment) {
+                return previousAssignment;
             }
         }
         return allocator.allocate(applicant, families);
     }
 
-    /** Adds the second family where one is wanted and missing. */
-    private Plan complete(Assignment assignment, Families families, List<IpAddress> current) {
+    /** Adds the second family if the Service prefers both and has only one. */
+    private Plan addSecondFamily(Assignment assignment, Families families, List<IpAddress> current) {
         if (!families.preferDual() || assignment.addresses().size() > 1) {
-            return outcome.settled(assignment);
+            return builder.settled(assignment);
         }
-        return switch (known(history(current)).second(assignment)) {
+        return switch (previousAddresses(history(current)).second(assignment)) {
             case Assignment both -> {
                 String added = both.addresses().getLast().toString();
-                outcome.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
-                yield outcome.settled(both);
+                builder.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
+                yield builder.settled(both);
             }
             case Refusal refusal -> {
-                Families missing = Families.only(missing(assignment));
-                yield withoutSecond(
+                Families missing = Families.only(missingFamily(assignment));
+                yield reportMissingFamily(
                         assignment,
                         refusal,
                         "PreferDualStack",
-                        new Waiting.ForPools(Set.of(assignment.pool()), missing, shares(), true),
+                        new Waiting.ForPools(Set.of(assignment.pool()), missing, hasSharingKey(), true),
                         current);
             }
         };
     }
 
-    private static IpFamily missing(Assignment one) {
+    private static IpFamily missingFamily(Assignment one) {
         return one.addresses().getFirst().isV4() ? IpFamily.IPV6 : IpFamily.IPV4;
     }
 
-    private Plan withoutSecond(
+    private Plan reportMissingFamily(
             Assignment assignment, Refusal refusal, String policy, Waiting waiting, List<IpAddress> current) {
-        IpFamily missing = missing(assignment);
+        IpFamily missing = missingFamily(assignment);
         List<IpAddress> lost =
                 current.stream().filter(address -> address.family() == missing).toList();
-        outcome.addEvent(normal(
+        builder.addEvent(normal(
                 "AdditionalAssignFailed",
                 "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(refusal.message(), lost)));
         String text = PlanMessages.without(assignment, missing, refusal);
-        return outcome.settled(
+        return builder.settled(
                 assignment,
                 Optional.of(waiting),
                 AssignedCondition.partly(
                         PendingReason.SECOND_FAMILY_MISSING,
-                        outcome.told(policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
+                        builder.told(policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
     }
 
     /** Sorts requested IPs as strings, regardless of their order in the request. */
-    private static List<IpAddress> inWrittenOrder(List<IpAddress> addresses) {
+    private static List<IpAddress> sortForStatus(List<IpAddress> addresses) {
         List<IpAddress> sorted = new ArrayList<>(addresses);
         sorted.sort(Comparator.comparing(IpAddress::toString));
         return sorted;
     }
 
-    private Assignment inWrittenOrder(Assignment kept, RequestedAddresses requested) {
+    private Assignment sortForStatus(Assignment kept, RequestedAddresses requested) {
         if (!(requested instanceof These)) {
             return kept;
         }
-        // The addresses are the Service's already, so that only their order can change.
-        return allocator.assign(applicant, inWrittenOrder(kept.addresses())) instanceof Assignment sorted
+        // The Service already has these IPs, so only their order can change.
+        return allocator.assign(applicant, sortForStatus(kept.addresses())) instanceof Assignment sorted
                 ? sorted
                 : kept;
     }
 
-    private boolean shares() {
+    private boolean hasSharingKey() {
         return !applicant.sharing().key().isEmpty();
     }
 }

@@ -18,19 +18,19 @@ final class PreviousAddressAssigner {
     private final Allocator allocator;
     private final Applicant applicant;
     private final String pool;
-    private final List<IpAddress> known;
+    private final List<IpAddress> previous;
 
     /**
      * Prepares the attempt.
      *
      * @param pool the pool that the Service requests; empty for any
-     * @param known the previous IPs, in the order in which they are tried
+     * @param previous the previous IPs, in the order in which they are tried
      */
-    PreviousAddressAssigner(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> known) {
+    PreviousAddressAssigner(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> previous) {
         this.allocator = allocator;
         this.applicant = applicant;
         this.pool = pool;
-        this.known = List.copyOf(known);
+        this.previous = List.copyOf(previous);
     }
 
     /**
@@ -49,10 +49,10 @@ final class PreviousAddressAssigner {
                 return Optional.of(second(kept.get()) instanceof Assignment both ? both : kept.get());
             }
         }
-        for (IpAddress first : known) {
+        for (IpAddress first : previous) {
             Optional<Assignment> one = take(first);
             if (one.isPresent() && second(one.get()) instanceof Assignment both) {
-                return Optional.of(inOrderOfFamilies(both));
+                return Optional.of(putIpv4First(both));
             }
         }
         return families.preferDual() ? takeOne(families) : Optional.empty();
@@ -60,12 +60,12 @@ final class PreviousAddressAssigner {
 
     /** Reserves as many previous IPs as the Service may have, and no new ones, so that no other Service gets them. */
     void reserve(Families families) {
-        takeOne(families).filter(_ -> families.wantsBoth()).ifPresent(this::knownSecond);
+        takeOne(families).filter(_ -> families.wantsBoth()).ifPresent(this::addPreviousSecond);
     }
 
-    /** The first one that the Service may have, alone. */
+    /** Assigns only the first previous IP that the Service may have. */
     Optional<Assignment> takeOne(Families families) {
-        return takeOne(families, known);
+        return takeOne(families, previous);
     }
 
     private Optional<Assignment> takeOne(Families families, List<IpAddress> addresses) {
@@ -78,17 +78,17 @@ final class PreviousAddressAssigner {
         return Optional.empty();
     }
 
-    /** Adds the other family to the only address, from the same pool: one that the Service had, or else any. */
+    /** Adds an IP of the other family from the same pool: a previous one if possible, and otherwise a free one. */
     Allocation second(Assignment one) {
-        Optional<Assignment> both = knownSecond(one);
+        Optional<Assignment> both = addPreviousSecond(one);
         return both.isPresent()
                 ? both.get()
                 : allocator.additional(applicant, one.addresses().getFirst(), one.pool());
     }
 
-    private Optional<Assignment> knownSecond(Assignment one) {
+    private Optional<Assignment> addPreviousSecond(Assignment one) {
         IpAddress first = one.addresses().getFirst();
-        for (IpAddress other : known) {
+        for (IpAddress other : previous) {
             if (other.family() != first.family()
                     && allocator.assign(applicant, List.of(first, other)) instanceof Assignment both) {
                 return Optional.of(both);
@@ -99,17 +99,19 @@ final class PreviousAddressAssigner {
 
     private Optional<Assignment> take(IpAddress address) {
         List<IpAddress> one = List.of(address);
-        boolean asked = pool.isEmpty() || allocator.poolOf(one).equals(Optional.of(pool));
-        return asked && allocator.assign(applicant, one) instanceof Assignment taken
+        boolean inRequestedPool = pool.isEmpty() || allocator.poolOf(one).equals(Optional.of(pool));
+        return inRequestedPool && allocator.assign(applicant, one) instanceof Assignment taken
                 ? Optional.of(taken)
                 : Optional.empty();
     }
 
-    /** As two are written that are given together. */
-    private Assignment inOrderOfFamilies(Assignment both) {
+    /** Puts IPv4 first, as for two IPs that are assigned together. */
+    private Assignment putIpv4First(Assignment both) {
         if (both.addresses().getFirst().isV4()) {
             return both;
         }
-        return allocator.assign(applicant, both.addresses().reversed()) instanceof Assignment turned ? turned : both;
+        return allocator.assign(applicant, both.addresses().reversed()) instanceof Assignment reordered
+                ? reordered
+                : both;
     }
 }

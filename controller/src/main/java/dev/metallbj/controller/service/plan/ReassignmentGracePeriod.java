@@ -14,12 +14,12 @@ import java.util.function.Predicate;
  * <p>Pure; used on the reconciler thread. Times are monotonic nanoseconds.
  */
 final class ReassignmentGracePeriod {
-    /** Longer than an installation takes to put its pools back, and short enough to be waited for. */
+    /** The default duration. It is longer than a reinstallation takes to recreate its pools. */
     static final Duration LIMIT = Duration.ofSeconds(30);
 
     // The start times. An expired entry stays, because a failed write would otherwise restart the period.
     private final Map<String, Long> missingPools = new HashMap<>();
-    private final Map<ServiceKey, Long> apart = new HashMap<>();
+    private final Map<ServiceKey, Long> sharingConflicts = new HashMap<>();
     private final Duration limit;
 
     ReassignmentGracePeriod(Duration limit) {
@@ -33,17 +33,17 @@ final class ReassignmentGracePeriod {
 
     /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
     OptionalLong untilOthersFollow(ServiceKey service, long now) {
-        return until(apart.computeIfAbsent(service, _ -> now), now);
+        return until(sharingConflicts.computeIfAbsent(service, _ -> now), now);
     }
 
-    /** Pools may have come back: their next absence is another one. */
+    /** Ends the periods of the pools that exist again, so that their next deletion starts a new one. */
     void poolsChanged(Predicate<String> exists) {
         missingPools.keySet().removeIf(exists);
     }
 
-    /** The Service has an address in order, or is gone. */
+    /** Ends the period of a Service that has a valid assignment or was deleted. */
     void settled(ServiceKey service) {
-        apart.remove(service);
+        sharingConflicts.remove(service);
     }
 
     private OptionalLong until(long since, long now) {

@@ -35,7 +35,7 @@ public final class ServicePlanner {
                     (ServiceView service) -> service.ingress().isEmpty())
             .thenComparing(OLDEST_FIRST);
 
-    /** How long the Services of a pool that is gone keep their addresses. */
+    /** How long the Services of a deleted pool keep their IPs. */
     public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.LIMIT;
 
     private final Allocator allocator;
@@ -46,7 +46,7 @@ public final class ServicePlanner {
     private final ReassignmentGracePeriod gracePeriod;
     private Optional<String> oldConfigMap = Optional.empty();
 
-    /** @param lbClass the value of {@code --lb-class}; empty = Services without a class are ours */
+    /** @param lbClass the value of {@code --lb-class}; empty to manage the Services without a class */
     public ServicePlanner(Allocator allocator, String lbClass) {
         this(allocator, lbClass, GRACE_PERIOD);
     }
@@ -82,7 +82,7 @@ public final class ServicePlanner {
         gracePeriod.poolsChanged(allocator::hasPool);
         List<ServiceView> oldestFirst = new ArrayList<>();
         for (ServiceView service : services) {
-            if (isOurs(service) && service.isLoadBalancer() && isToBeAdopted(service)) {
+            if (isOurs(service) && service.isLoadBalancer() && needsAdoption(service)) {
                 oldestFirst.add(service);
             }
         }
@@ -96,10 +96,10 @@ public final class ServicePlanner {
         }
     }
 
-    private boolean isToBeAdopted(ServiceView service) {
+    private boolean needsAdoption(ServiceView service) {
         Optional<Assignment> assignment = allocator.assignment(service.key());
         if (assignment.isPresent()) {
-            // Where one of two pools has come back, there may be more to keep.
+            // If one of two pools has returned, the Service may be able to keep another IP.
             return !unseenWrites.containsKey(service.key())
                     && assignment.get().addresses().size() < service.ingress().size();
         }
@@ -128,16 +128,16 @@ public final class ServicePlanner {
 
     private Plan plan(ServiceView service, Optional<PlanningPass.Moment> moment) {
         ServiceKey key = service.key();
-        Plan plan = new PlanningPass(allocator, service, oldConfigMap, moment).run(present(service));
-        boolean waits =
+        Plan plan = new PlanningPass(allocator, service, oldConfigMap, moment).run(currentIps(service));
+        boolean inGracePeriod =
                 plan.waiting().filter(Waiting.ForReturn.class::isInstance).isPresent();
-        if (plan.after().isPresent() && !waits) {
+        if (plan.after().isPresent() && !inGracePeriod) {
             gracePeriod.settled(key);
         }
-        boolean gives = plan.after().isPresent()
+        boolean assignsIps = plan.after().isPresent()
                 && plan.write().isPresent()
                 && !plan.write().get().leavesAddresses(service);
-        if (gives) {
+        if (assignsIps) {
             unseenWrites.put(key, service.ingress());
         } else {
             unseenWrites.remove(key);
@@ -151,9 +151,9 @@ public final class ServicePlanner {
      * @return whether it changed
      */
     public boolean explainMissingPools(Optional<String> configMap) {
-        boolean news = !configMap.equals(oldConfigMap);
+        boolean changed = !configMap.equals(oldConfigMap);
         oldConfigMap = configMap;
-        return news;
+        return changed;
     }
 
     /** Releases the IPs of a Service that was deleted or is no longer ours. The plan has no write and no Events. */
@@ -169,7 +169,7 @@ public final class ServicePlanner {
                 || service.clusterIps().isEmpty()
                 || !(ClusterFamilies.of(service) instanceof ClusterFamilies.Known families)
                 || !(ParsedAddresses.of(ingress) instanceof ParsedAddresses.Good(List<IpAddress> addresses))) {
-            return; // plan() takes it away or leaves it as it is, and says why
+            return; // plan() handles such a Service and reports the reason.
         }
         if (!families.allow(addresses) || allocator.assign(service.applicant(), addresses) instanceof Refusal) {
             reserve(service, addresses);
@@ -182,20 +182,20 @@ public final class ServicePlanner {
                 || families == Families.DUAL_BUT_SINGLE_STACK) {
             return;
         }
-        List<IpAddress> wishes = new ArrayList<>(known);
+        List<IpAddress> wanted = new ArrayList<>(known);
         if (service.ingress().isEmpty()) {
-            wishes.removeIf(address -> allocator.nodeOf(address).isPresent());
+            wanted.removeIf(address -> allocator.nodeOf(address).isPresent());
         }
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)) {
-            wishes.retainAll(requested);
+            wanted.retainAll(requested);
         }
         new PreviousAddressAssigner(
-                        allocator, service.applicant(), service.annotations().addressPool(), wishes)
+                        allocator, service.applicant(), service.annotations().addressPool(), wanted)
                 .reserve(families);
     }
 
     // Without this, a write that the cache does not show yet would be planned again, possibly with another IP.
-    private List<String> present(ServiceView service) {
+    private List<String> currentIps(ServiceView service) {
         Optional<Assignment> assignment = allocator.assignment(service.key());
         if (assignment.isEmpty() || !service.ingress().equals(unseenWrites.get(service.key()))) {
             return service.ingress();

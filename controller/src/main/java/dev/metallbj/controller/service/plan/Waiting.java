@@ -29,7 +29,7 @@ public sealed interface Waiting {
         }
     }
 
-    /** For exactly these addresses, which others have. */
+    /** Waits for exactly these IPs, which other Services use. */
     record ForAddresses(List<IpAddress> addresses) implements Waiting {
         @Override
         public PendingReason reason() {
@@ -50,10 +50,10 @@ public sealed interface Waiting {
         }
     }
 
-    /** For another configuration of pools or namespaces. */
+    /** Waits for a change of pools or namespaces. */
     record ForConfiguration(PendingReason reason) implements Waiting {}
 
-    /** Only for the Service to be corrected. */
+    /** Waits for a user to correct the Service. */
     record ForCorrection() implements Waiting {
         @Override
         public PendingReason reason() {

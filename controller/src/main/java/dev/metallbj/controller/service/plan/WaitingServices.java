@@ -35,26 +35,26 @@ public final class WaitingServices {
     private static final Comparator<Waiter> OLDEST_FIRST =
             Comparator.comparing(Waiter::created).thenComparing(Waiter::service);
 
-    /** A Service that still has the IP comes before those that want it. */
-    private static final Comparator<Waiter> WOKEN = Comparator.comparing(
+    /** A Service that still has the IP is woken before the Services that want it. */
+    private static final Comparator<Waiter> WAKE_ORDER = Comparator.comparing(
                     (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForReturn))
             .thenComparing(OLDEST_FIRST);
 
     private record Waiter(ServiceKey service, Instant created, Waiting waiting) {}
 
-    /** Those that wait for the same. */
-    private static final class Line {
-        final Waiting.ForPools place;
+    /** The Services that wait for the same pools and families. */
+    private static final class PoolQueue {
+        final Waiting.ForPools awaited;
         final NavigableSet<Waiter> waiters = new TreeSet<>(OLDEST_FIRST);
 
-        Line(Waiting.ForPools place) {
-            this.place = place;
+        PoolQueue(Waiting.ForPools awaited) {
+            this.awaited = awaited;
         }
     }
 
     private final Map<ServiceKey, Waiter> waiters = new HashMap<>();
-    private final Map<Waiting.ForPools, Line> lines = new HashMap<>();
-    private final Map<String, Set<Line>> byPool = new HashMap<>();
+    private final Map<Waiting.ForPools, PoolQueue> queues = new HashMap<>();
+    private final Map<String, Set<PoolQueue>> byPool = new HashMap<>();
     private final Map<IpAddress, NavigableSet<Waiter>> byAddress = new HashMap<>();
 
     /**
@@ -68,7 +68,7 @@ public final class WaitingServices {
         return woken(before, plan);
     }
 
-    /** As {@link #after}, for a Service that is gone. */
+    /** Like {@link #after}, but for a deleted Service. */
     public List<ServiceKey> afterDeletion(Plan plan) {
         return woken(remove(plan.service()), plan);
     }
@@ -78,12 +78,11 @@ public final class WaitingServices {
         return Optional.ofNullable(waiters.get(service)).map(Waiter::waiting);
     }
 
-    /** Whether none waits. */
     public boolean isEmpty() {
         return waiters.isEmpty();
     }
 
-    /** All that wait, oldest first; a change of pools or namespaces may help any of them. */
+    /** Returns all pending Services, oldest first. */
     public List<ServiceKey> all() {
         NavigableSet<Waiter> all = new TreeSet<>(OLDEST_FIRST);
         all.addAll(waiters.values());
@@ -94,14 +93,14 @@ public final class WaitingServices {
     public List<ServiceKey> overdue(long now) {
         NavigableSet<Waiter> overdue = new TreeSet<>(OLDEST_FIRST);
         for (Waiter waiter : waiters.values()) {
-            if (waiter.waiting() instanceof Waiting.ForReturn place && place.until() - now <= 0) {
+            if (waiter.waiting() instanceof Waiting.ForReturn awaited && awaited.until() - now <= 0) {
                 overdue.add(waiter);
             }
         }
         return keys(overdue);
     }
 
-    /** How many wait, by {@link PendingReason#label()}. */
+    /** Returns the number of pending Services for each {@link PendingReason#label()}. */
     public SortedMap<String, Integer> countByReason() {
         SortedMap<String, Integer> counts = new TreeMap<>();
         for (Waiter waiter : waiters.values()) {
@@ -111,17 +110,17 @@ public final class WaitingServices {
     }
 
     private List<ServiceKey> woken(@Nullable Waiter before, Plan plan) {
-        NavigableSet<Waiter> woken = new TreeSet<>(WOKEN);
+        NavigableSet<Waiter> woken = new TreeSet<>(WAKE_ORDER);
         if (plan.released()) {
             plan.before().ifPresent(released -> wake(released, woken));
         }
         if (!plan.before().equals(plan.after())) {
-            plan.after().ifPresent(taken -> wakeThoseOn(taken, woken));
+            plan.after().ifPresent(taken -> wakeGracePeriodsOn(taken, woken));
         }
-        if (before != null && before.waiting() instanceof Waiting.ForPools place && !place.shares()) {
-            for (String pool : place.pools()) {
-                if (!took(plan, pool) && !stillInLine(plan, place, pool)) {
-                    wakeFirst(pool, EnumSet.of(place.families()), woken);
+        if (before != null && before.waiting() instanceof Waiting.ForPools awaited && !awaited.shares()) {
+            for (String pool : awaited.pools()) {
+                if (!took(plan, pool) && !isStillQueued(plan, awaited, pool)) {
+                    wakeFirst(pool, EnumSet.of(awaited.families()), woken);
                 }
             }
         }
@@ -134,15 +133,15 @@ public final class WaitingServices {
             woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
         }
         wakeFirst(released.pool(), EnumSet.allOf(Families.class), woken);
-        for (Line line : byPool.getOrDefault(released.pool(), Set.of())) {
-            if (line.place.shares()) {
-                woken.addAll(line.waiters);
+        for (PoolQueue queue : byPool.getOrDefault(released.pool(), Set.of())) {
+            if (queue.awaited.shares()) {
+                woken.addAll(queue.waiters);
             }
         }
     }
 
     /** Wakes the Services in a grace period whose IP has been assigned to another Service. */
-    private void wakeThoseOn(Assignment taken, Set<Waiter> woken) {
+    private void wakeGracePeriodsOn(Assignment taken, Set<Waiter> woken) {
         for (IpAddress address : taken.addresses()) {
             for (Waiter waiter : byAddress.getOrDefault(address, Collections.emptyNavigableSet())) {
                 if (waiter.waiting() instanceof Waiting.ForReturn) {
@@ -152,13 +151,15 @@ public final class WaitingServices {
         }
     }
 
-    /** Of those without a sharing key, the oldest one for each of these families. */
+    /** Wakes the oldest Service without a sharing key for each of these families. */
     private void wakeFirst(String pool, EnumSet<Families> wanted, Set<Waiter> woken) {
         Map<Families, Waiter> oldest = new EnumMap<>(Families.class);
-        for (Line line : byPool.getOrDefault(pool, Set.of())) {
-            if (!line.place.shares() && wanted.contains(line.place.families())) {
+        for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
+            if (!queue.awaited.shares() && wanted.contains(queue.awaited.families())) {
                 oldest.merge(
-                        line.place.families(), line.waiters.first(), (a, b) -> OLDEST_FIRST.compare(a, b) < 0 ? a : b);
+                        queue.awaited.families(),
+                        queue.waiters.first(),
+                        (a, b) -> OLDEST_FIRST.compare(a, b) < 0 ? a : b);
             }
         }
         woken.addAll(oldest.values());
@@ -168,7 +169,7 @@ public final class WaitingServices {
         return plan.after().isPresent() && plan.after().get().pool().equals(pool);
     }
 
-    private static boolean stillInLine(Plan plan, Waiting.ForPools before, String pool) {
+    private static boolean isStillQueued(Plan plan, Waiting.ForPools before, String pool) {
         return plan.waiting().isPresent()
                 && plan.waiting().get() instanceof Waiting.ForPools now
                 && now.pools().contains(pool)
@@ -176,39 +177,39 @@ public final class WaitingServices {
     }
 
     private void add(ServiceKey service, Instant created, Waiting waiting) {
-        if (waiting instanceof Waiting.ForPools place) {
-            Line line = lines.computeIfAbsent(place, this::open);
+        if (waiting instanceof Waiting.ForPools awaited) {
+            PoolQueue queue = queues.computeIfAbsent(awaited, this::createQueue);
             Waiter waiter =
-                    new Waiter(service, created, line.place); // the line's own names of pools, not as many again
+                    new Waiter(service, created, queue.awaited); // Share the queue's set of pool names to save memory.
             waiters.put(service, waiter);
-            line.waiters.add(waiter);
+            queue.waiters.add(waiter);
             return;
         }
         Waiter waiter = new Waiter(service, created, waiting);
         waiters.put(service, waiter);
-        if (waiting instanceof Waiting.ForAddresses place) {
-            place.addresses().forEach(address -> enter(byAddress, address, waiter));
+        if (waiting instanceof Waiting.ForAddresses awaited) {
+            awaited.addresses().forEach(address -> addToIndex(byAddress, address, waiter));
         }
-        if (waiting instanceof Waiting.ForReturn place) {
-            place.shared().forEach(address -> enter(byAddress, address, waiter));
+        if (waiting instanceof Waiting.ForReturn awaited) {
+            awaited.shared().forEach(address -> addToIndex(byAddress, address, waiter));
         }
     }
 
-    private Line open(Waiting.ForPools place) {
-        Line line = new Line(place);
-        place.pools()
+    private PoolQueue createQueue(Waiting.ForPools awaited) {
+        PoolQueue queue = new PoolQueue(awaited);
+        awaited.pools()
                 .forEach(pool ->
-                        byPool.computeIfAbsent(pool, _ -> new HashSet<>()).add(line));
-        return line;
+                        byPool.computeIfAbsent(pool, _ -> new HashSet<>()).add(queue));
+        return queue;
     }
 
-    private void leave(Waiting.ForPools place, Waiter waiter) {
-        Line line = lines.get(place);
-        if (line != null && line.waiters.remove(waiter) && line.waiters.isEmpty()) {
-            lines.remove(place);
-            for (String pool : place.pools()) {
+    private void removeWaiter(Waiting.ForPools awaited, Waiter waiter) {
+        PoolQueue queue = queues.get(awaited);
+        if (queue != null && queue.waiters.remove(waiter) && queue.waiters.isEmpty()) {
+            queues.remove(awaited);
+            for (String pool : awaited.pools()) {
                 byPool.computeIfPresent(
-                        pool, (_, present) -> present.remove(line) && present.isEmpty() ? null : present);
+                        pool, (_, present) -> present.remove(queue) && present.isEmpty() ? null : present);
             }
         }
     }
@@ -217,25 +218,26 @@ public final class WaitingServices {
         Waiter waiter = waiters.remove(service);
         if (waiter != null) {
             switch (waiter.waiting()) {
-                case Waiting.ForPools place -> leave(place, waiter);
-                case Waiting.ForAddresses place ->
-                    place.addresses().forEach(address -> leave(byAddress, address, waiter));
-                case Waiting.ForReturn place -> place.shared().forEach(address -> leave(byAddress, address, waiter));
+                case Waiting.ForPools awaited -> removeWaiter(awaited, waiter);
+                case Waiting.ForAddresses awaited ->
+                    awaited.addresses().forEach(address -> removeWaiter(byAddress, address, waiter));
+                case Waiting.ForReturn awaited ->
+                    awaited.shared().forEach(address -> removeWaiter(byAddress, address, waiter));
                 case Waiting.ForConfiguration _, Waiting.ForCorrection _ -> {}
             }
         }
         return waiter;
     }
 
-    private static <K> void enter(Map<K, NavigableSet<Waiter>> index, K key, Waiter waiter) {
+    private static <K> void addToIndex(Map<K, NavigableSet<Waiter>> index, K key, Waiter waiter) {
         index.computeIfAbsent(key, _ -> new TreeSet<>(OLDEST_FIRST)).add(waiter);
     }
 
-    private static <K> void leave(Map<K, NavigableSet<Waiter>> index, K key, Waiter waiter) {
-        NavigableSet<Waiter> line = index.get(key);
-        if (line != null) {
-            line.remove(waiter);
-            if (line.isEmpty()) {
+    private static <K> void removeWaiter(Map<K, NavigableSet<Waiter>> index, K key, Waiter waiter) {
+        NavigableSet<Waiter> queue = index.get(key);
+        if (queue != null) {
+            queue.remove(waiter);
+            if (queue.isEmpty()) {
                 index.remove(key);
             }
         }

@@ -24,9 +24,9 @@ public final class AllocatorMetrics {
     private final GaugeFamily ipv6Total;
     private final GaugeFamily ipv6InUse;
     private final GaugeFamily services;
-    private Map<String, PoolCounters> shown = Map.of();
+    private Map<String, PoolCounters> published = Map.of();
 
-    /** Declares the families; without a pool they have no series. */
+    /** Registers the metric families. They have no series until there is a pool. */
     public AllocatorMetrics(Metrics metrics) {
         total = family(metrics, "addresses_total", "Number of usable IP addresses, per pool");
         inUseTotal = family(metrics, "addresses_in_use_total", "Number of IP addresses in use, per pool");
@@ -38,20 +38,20 @@ public final class AllocatorMetrics {
         services = family(metrics, "services_allocated_total", "Number of services allocated, per pool");
     }
 
-    /** Shows these pools, and no others. */
+    /** Exposes the counters of exactly these pools. */
     public void show(Map<String, PoolCounters> pools) {
-        for (String gone : shown.keySet()) {
-            if (!pools.containsKey(gone)) {
-                families().forEach(family -> family.remove(gone));
+        for (String previous : published.keySet()) {
+            if (!pools.containsKey(previous)) {
+                families().forEach(family -> family.remove(previous));
             }
         }
-        // Ten times a second while Services change, which concerns few of a thousand pools.
+        // This runs ten times a second while Services change, and usually only a few of the pools have changed.
         pools.forEach((pool, counters) -> {
-            if (!counters.equals(shown.get(pool))) {
+            if (!counters.equals(published.get(pool))) {
                 show(pool, counters);
             }
         });
-        shown = Map.copyOf(pools);
+        published = Map.copyOf(pools);
     }
 
     private void show(String pool, PoolCounters counters) {

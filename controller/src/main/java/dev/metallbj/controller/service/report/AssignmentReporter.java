@@ -31,26 +31,26 @@ public final class AssignmentReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentReporter.class);
 
-    /** Takes Events; returns at once. */
+    /** Receives Events without blocking. */
     public interface Events {
-        /** As {@link EventRecorder#record}. */
+        /** See {@link EventRecorder#record}. */
         void record(ObjectRef about, EventRecorder.Type type, String reason, String message);
     }
 
     private final Events recorder;
-    // Only Services whose last plan had events and no write, and that have no condition: MetalLB left them with one
-    // family of two.
-    private final Map<ServiceKey, List<ServiceEvent>> told = new HashMap<>();
-    // About annotations, for the few Services that have any without effect.
-    private final Map<ServiceKey, List<ServiceEvent>> complaints = new HashMap<>();
+    // The Events already emitted for Services whose last plan had Events but no write, and that have no condition.
+    // MetalLB leaves Services like this if it assigned only one of two families.
+    private final Map<ServiceKey, List<ServiceEvent>> emitted = new HashMap<>();
+    // The Events already emitted for the few Services with ineffective annotations.
+    private final Map<ServiceKey, List<ServiceEvent>> annotationWarnings = new HashMap<>();
     private final Map<ServiceKey, String> rejectedWrites = new ConcurrentHashMap<>();
-    private OptionalLong lastContest = OptionalLong.empty();
+    private OptionalLong lastConflictLog = OptionalLong.empty();
 
     public AssignmentReporter(Events recorder) {
         this.recorder = recorder;
     }
 
-    /** A change is in the status now. */
+    /** Reports a change that was written. */
     public void written(StatusChange change) {
         rejectedWrites.remove(change.service());
         String service = change.service().toString();
@@ -73,7 +73,7 @@ public final class AssignmentReporter {
                     .addKeyValue("ips", change.write().ingress())
                     .log("updated service object");
         }
-        told.remove(change.service());
+        emitted.remove(change.service());
         for (ServiceEvent event : change.events()) {
             emit(change.service(), change.uid(), change.resourceVersion(), event);
         }
@@ -153,8 +153,8 @@ public final class AssignmentReporter {
                 "AnotherController",
                 message);
         long now = System.nanoTime();
-        if (lastContest.isEmpty() || now - lastContest.getAsLong() > WriteConflictDetector.WINDOW.toNanos()) {
-            lastContest = OptionalLong.of(now);
+        if (lastConflictLog.isEmpty() || now - lastConflictLog.getAsLong() > WriteConflictDetector.WINDOW.toNanos()) {
+            lastConflictLog = OptionalLong.of(now);
             LOG.atWarn()
                     .addKeyValue("event", "anotherController")
                     .addKeyValue("service", change.service().toString())
@@ -162,17 +162,17 @@ public final class AssignmentReporter {
         }
     }
 
-    /** A plan had nothing to write. */
+    /** Emits the new Events of a plan that needs no write. */
     public void unchanged(Service service, List<ServiceEvent> events) {
         ServiceKey key = ServiceViews.key(service);
-        List<ServiceEvent> fresh = ServiceViews.condition(service).isPresent() ? List.of() : events;
-        List<ServiceEvent> before = told.getOrDefault(key, List.of());
-        for (ServiceEvent event : fresh) {
+        List<ServiceEvent> candidates = ServiceViews.condition(service).isPresent() ? List.of() : events;
+        List<ServiceEvent> before = emitted.getOrDefault(key, List.of());
+        for (ServiceEvent event : candidates) {
             if (!before.contains(event)) {
                 emit(key, service.uid(), service.resourceVersion(), event);
             }
         }
-        remember(key, fresh);
+        remember(key, candidates);
     }
 
     /**
@@ -186,37 +186,38 @@ public final class AssignmentReporter {
      * Emits one Event for each annotation that has no effect.
      *
      * @param notices the Events about the home node and address history annotations
-     * @param found whether this is the first pass after a start, which skips Services that a controller has already
+     * @param firstPass whether this is the first pass after a start, which skips Services that a controller has already
      *     handled
      */
-    public void annotations(Service service, ServiceView view, List<ServiceEvent> notices, boolean found) {
+    public void annotations(Service service, ServiceView view, List<ServiceEvent> notices, boolean firstPass) {
         List<ServiceEvent> now = new ArrayList<>();
         if (view.isLoadBalancer()) {
             view.annotations().unknown().forEach(annotation -> now.add(UnknownAnnotation.event(annotation)));
             now.addAll(notices);
         }
-        List<ServiceEvent> before = complaints.getOrDefault(view.key(), List.of());
-        boolean isNew = !found || view.ingress().isEmpty() && view.condition().isEmpty();
-        for (ServiceEvent complaint : now) {
-            if (isNew && !before.contains(complaint)) {
-                emit(view.key(), service.uid(), service.resourceVersion(), complaint);
+        List<ServiceEvent> before = annotationWarnings.getOrDefault(view.key(), List.of());
+        boolean isNew =
+                !firstPass || view.ingress().isEmpty() && view.condition().isEmpty();
+        for (ServiceEvent warning : now) {
+            if (isNew && !before.contains(warning)) {
+                emit(view.key(), service.uid(), service.resourceVersion(), warning);
             }
         }
         if (now.isEmpty()) {
-            complaints.remove(view.key());
+            annotationWarnings.remove(view.key());
         } else {
-            complaints.put(view.key(), List.copyOf(now));
+            annotationWarnings.put(view.key(), List.copyOf(now));
         }
     }
 
-    /** The Service is gone. */
+    /** Forgets a deleted Service. */
     public void forget(ServiceKey service) {
-        told.remove(service);
-        complaints.remove(service);
+        emitted.remove(service);
+        annotationWarnings.remove(service);
         rejectedWrites.remove(service);
     }
 
-    /** The Service needs no write any more, so an earlier rejection no longer matters. */
+    /** Forgets an earlier rejection, because the Service no longer needs a write. */
     public void upToDate(ServiceKey service) {
         rejectedWrites.remove(service);
     }
@@ -233,9 +234,9 @@ public final class AssignmentReporter {
 
     private void remember(ServiceKey service, List<ServiceEvent> events) {
         if (events.isEmpty()) {
-            told.remove(service);
+            emitted.remove(service);
         } else {
-            told.put(service, List.copyOf(events));
+            emitted.put(service, List.copyOf(events));
         }
     }
 
@@ -256,7 +257,7 @@ public final class AssignmentReporter {
                         .addKeyValue("reason", event.message())
                         .log("cannot assign an IP");
             default -> {
-                // Events only: they need no operator.
+                // The other reasons need no action from an operator, so they are not logged.
             }
         }
     }

@@ -16,15 +16,15 @@ public final class PendingServiceReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingServiceReporter.class);
 
-    /** Services in one line. */
-    private static final int NAMED = 10;
+    /** The maximum number of Services in one log line. */
+    private static final int MAX_LISTED_SERVICES = 10;
 
     /** The maximum length of the message about one Service. */
-    private static final int WORDS = 200;
+    private static final int MAX_MESSAGE_LENGTH = 200;
 
     private final GaugeFamily pending;
 
-    /** Declares the family; while nothing waits it has no series. */
+    /** Registers the metric family. It has no series while no Service is pending. */
     public PendingServiceReporter(Metrics metrics) {
         pending = metrics.gauge(
                 "metallb_controller_services_pending",
@@ -32,13 +32,13 @@ public final class PendingServiceReporter {
                 "reason");
     }
 
-    /** Counts the Services that wait now. */
+    /** Updates the metric. */
     public void count(WaitingServices waiting) {
         pending.clear();
         waiting.countByReason().forEach((reason, count) -> pending.set(count, reason));
     }
 
-    /** Counts none: they are the leader's to count. */
+    /** Removes all series, because only the leader counts pending Services. */
     public void clear() {
         pending.clear();
     }
@@ -46,9 +46,9 @@ public final class PendingServiceReporter {
     /**
      * Logs the number of pending Services, their reasons and the oldest ones, if there are any (behaviour 10).
      *
-     * @param words returns the message of a Service's condition
+     * @param message returns the message of a Service's condition
      */
-    public void log(WaitingServices waiting, Function<ServiceKey, String> words) {
+    public void log(WaitingServices waiting, Function<ServiceKey, String> message) {
         List<ServiceKey> all = waiting.all();
         if (all.isEmpty()) {
             return;
@@ -57,22 +57,23 @@ public final class PendingServiceReporter {
                 .addKeyValue("event", "pending")
                 .addKeyValue("count", all.size())
                 .addKeyValue("reasons", waiting.countByReason().toString())
-                .addKeyValue("services", longest(waiting, words))
+                .addKeyValue("services", longest(waiting, message))
                 .log("Services are pending");
     }
 
     /** Returns the Services that have been pending longest, each with its reason and truncated message. */
-    public static List<String> longest(WaitingServices waiting, Function<ServiceKey, String> words) {
+    public static List<String> longest(WaitingServices waiting, Function<ServiceKey, String> message) {
         List<ServiceKey> all = waiting.all();
         List<String> longest = new ArrayList<>();
-        for (ServiceKey service : all.subList(0, Math.min(NAMED, all.size()))) {
+        for (ServiceKey service : all.subList(0, Math.min(MAX_LISTED_SERVICES, all.size()))) {
             waiting.waiting(service)
-                    .ifPresent(why -> longest.add(line(service, why.reason().label(), words.apply(service))));
+                    .ifPresent(why -> longest.add(line(service, why.reason().label(), message.apply(service))));
         }
         return longest;
     }
 
-    private static String line(ServiceKey service, String reason, String words) {
-        return service + ": " + reason + (words.isEmpty() ? "" : ": " + Truncation.escapeAndTruncate(words, WORDS));
+    private static String line(ServiceKey service, String reason, String message) {
+        return service + ": " + reason
+                + (message.isEmpty() ? "" : ": " + Truncation.escapeAndTruncate(message, MAX_MESSAGE_LENGTH));
     }
 }

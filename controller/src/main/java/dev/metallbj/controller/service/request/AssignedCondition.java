@@ -15,10 +15,10 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     private static final String ASSIGNED = "Assigned";
 
     /** The maximum length. Events carry the same message and have no room for more. */
-    private static final int MAX_MESSAGE = 1000;
+    private static final int MAX_MESSAGE_LENGTH = 1000;
 
     public AssignedCondition {
-        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE);
+        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE_LENGTH);
     }
 
     /** Returns the condition of a Service that has everything that it requests. */
@@ -31,7 +31,7 @@ public record AssignedCondition(boolean assigned, String reason, String message)
         return new AssignedCondition(true, reason.condition(), message);
     }
 
-    /** It has no address. */
+    /** Returns the condition of a Service that has no IP. */
     public static AssignedCondition pending(PendingReason reason, String message) {
         return new AssignedCondition(false, reason.condition(), message);
     }
@@ -47,8 +47,8 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     }
 
     /** Returns whether the stored condition equals this one. The message of a success is ignored. */
-    public boolean isSaidBy(Optional<AssignedCondition> there) {
-        return there.isPresent() && (isComplete() ? there.get().isComplete() : equals(there.get()));
+    public boolean isSaidBy(Optional<AssignedCondition> stored) {
+        return stored.isPresent() && (isComplete() ? stored.get().isComplete() : equals(stored.get()));
     }
 
     /** Returns whether both have the same status and reason, regardless of the message. */

@@ -5,11 +5,11 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Families;
 import java.util.List;
 
-/** Which address families a Service wants: those of its cluster IPs (behaviour 4.1). */
+/** The IP families that a Service needs, which are those of its cluster IPs (behaviour 4.1). */
 public sealed interface ClusterFamilies {
     /** The cluster IPs determine the families. */
     record Known(Families families) implements ClusterFamilies {
-        /** Whether a Service may keep these addresses, as far as their families go. */
+        /** Returns whether the families of these IPs allow the Service to keep them. */
         public boolean allow(List<IpAddress> addresses) {
             Families present = Families.of(addresses);
             return families.preferDual() || families.sameAs(present);
@@ -22,7 +22,7 @@ public sealed interface ClusterFamilies {
     /**
      * Reads the cluster IPs and the policy.
      *
-     * @param service with at least one cluster IP
+     * @param service must have at least one cluster IP
      */
     static ClusterFamilies of(ServiceView service) {
         return switch (ParsedAddresses.of(service.clusterIps())) {

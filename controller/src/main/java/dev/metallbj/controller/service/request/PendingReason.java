@@ -2,15 +2,15 @@ package dev.metallbj.controller.service.request;
 
 /** Why a Service lacks something that it requests. The condition, the metric and the log share this fixed set. */
 public enum PendingReason {
-    /** Every pool that is open to it is full, or has no addresses of its family. */
+    /** Every pool that the Service may use is full or has no addresses of its family. */
     EXHAUSTED("Exhausted"),
-    /** It has an address, and none of the other family that it prefers to have too. */
+    /** The Service has an IP, but lacks the second family. */
     SECOND_FAMILY_MISSING("SecondFamilyMissing"),
     /** Another Service has the requested IP, or one of the ports on it. */
     ADDRESS_IN_USE("AddressInUse"),
     /** The requested pool does not exist. */
     UNKNOWN_POOL("UnknownPool"),
-    /** No pool may give it the requested IP, or it may use no pool. */
+    /** No pool may assign the requested IP to the Service, or the Service may use no pool. */
     NOT_ALLOWED("NotAllowed"),
     /** The request is invalid, regardless of the pools. */
     INVALID("Invalid"),
@@ -23,12 +23,12 @@ public enum PendingReason {
         this.condition = condition;
     }
 
-    /** The {@code reason} of the condition, in camel case. */
+    /** Returns the {@code reason} of the condition, in CamelCase. */
     public String condition() {
         return condition;
     }
 
-    /** The same with a small first letter, for metrics and logs. */
+    /** Returns the reason with a lowercase first letter, for metrics and logs. */
     public String label() {
         return Character.toLowerCase(condition.charAt(0)) + condition.substring(1);
     }

@@ -12,33 +12,33 @@ import java.util.Set;
  */
 final class PortLists {
 
-    /** A power of two; two lists that want the same place take turns. */
-    private static final int PLACES = 64;
+    /** Must be a power of two. Lists that hash to the same slot replace each other. */
+    private static final int CACHE_SIZE = 64;
 
     // Races are harmless: the lists are immutable, and a stale read only creates a second copy.
-    private static final List<ServicePort>[] KEPT = places();
+    private static final List<ServicePort>[] CACHE = createCache();
 
     private PortLists() {}
 
-    /** Each port once, in the order of the Service. */
+    /** Returns the ports without duplicates, in their original order. */
     static List<ServicePort> of(List<dev.metallbj.runtime.kubernetes.model.ServicePort> ports) {
-        Set<ServicePort> once = new LinkedHashSet<>();
-        ports.forEach(port -> once.add(new ServicePort(port.protocol(), port.port())));
-        List<ServicePort> list = List.copyOf(once);
+        Set<ServicePort> distinct = new LinkedHashSet<>();
+        ports.forEach(port -> distinct.add(new ServicePort(port.protocol(), port.port())));
+        List<ServicePort> list = List.copyOf(distinct);
         int hash = list.hashCode();
-        int place = (hash ^ (hash >>> 16)) & (PLACES - 1);
-        List<ServicePort> kept = KEPT[place];
-        if (list.equals(kept)) {
-            return kept;
+        int slot = (hash ^ (hash >>> 16)) & (CACHE_SIZE - 1);
+        List<ServicePort> cached = CACHE[slot];
+        if (list.equals(cached)) {
+            return cached;
         }
-        KEPT[place] = list;
+        CACHE[slot] = list;
         return list;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // there are no arrays of List<ServicePort>
-    private static List<ServicePort>[] places() {
-        List[] places = new List[PLACES];
-        Arrays.fill(places, List.of());
-        return places;
+    private static List<ServicePort>[] createCache() {
+        List[] slots = new List[CACHE_SIZE];
+        Arrays.fill(slots, List.of());
+        return slots;
     }
 }

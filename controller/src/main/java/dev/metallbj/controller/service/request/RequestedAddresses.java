@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** The IPs that a Service requests with {@code loadBalancerIPs} or {@code spec.loadBalancerIP} (behaviour 3.1). */
 public sealed interface RequestedAddresses {
-    /** It leaves the choice to us. */
+    /** The Service requests no particular IP. */
     record None() implements RequestedAddresses {}
 
-    /** Exactly these, as many as it has families; in the order of the request. */
+    /** The Service requests exactly these IPs, one for each family, in the order of the request. */
     record These(List<IpAddress> addresses) implements RequestedAddresses {}
 
     /** The request is invalid. */
@@ -31,7 +31,8 @@ public sealed interface RequestedAddresses {
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             return address.isPresent()
                     ? new These(List.of(address.get()))
-                    : new Invalid("invalid spec.loadBalancerIP " + Truncation.quote(single) + ": " + problem(entry));
+                    : new Invalid(
+                            "invalid spec.loadBalancerIP " + Truncation.quote(single) + ": " + describeProblem(entry));
         }
         return list.isEmpty() ? new None() : parse(list);
     }
@@ -45,8 +46,8 @@ public sealed interface RequestedAddresses {
             String entry = Blanks.trim(list.substring(start, end));
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             if (address.isEmpty()) {
-                return new Invalid(
-                        "invalid metallb.io/loadBalancerIPs: " + Truncation.quote(list) + ": " + problem(entry));
+                return new Invalid("invalid metallb.io/loadBalancerIPs: " + Truncation.quote(list) + ": "
+                        + describeProblem(entry));
             }
             texts.add(address.get().toString());
             start = end + 1;
@@ -58,15 +59,15 @@ public sealed interface RequestedAddresses {
     }
 
     /** Describes why a string is not an IP, and what is expected. */
-    private static String problem(String text) {
+    private static String describeProblem(String text) {
         if (text.isEmpty()) {
             return "an address is missing; specify one address, or two separated by a comma";
         }
         String quoted = Truncation.quote(text);
-        Optional<IpAddress> meant = IpAddress.tryParse(ForeignCharacter.replaceAll(text));
+        Optional<IpAddress> intended = IpAddress.tryParse(ForeignCharacter.replaceAll(text));
         Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
-        if (meant.isPresent() && foreign.isPresent()) {
-            return quoted + " has " + foreign.get() + "; use " + meant.get();
+        if (intended.isPresent() && foreign.isPresent()) {
+            return quoted + " has " + foreign.get() + "; use " + intended.get();
         }
         if (text.indexOf('/') >= 0) {
             return quoted + " has a prefix length; specify a single address";

@@ -30,10 +30,10 @@ public record ServiceAnnotations(
         List<String> deprecated,
         List<String> overruled,
         List<String> unknown) {
-    /** The prefix that we read and write. */
+    /** The current prefix, which the controller reads and writes. */
     public static final String PREFIX = "metallb.io/";
 
-    /** The prefix of MetalLB before 0.15, still read. */
+    /** The deprecated prefix of MetalLB before 0.15, which the controller still reads. */
     public static final String OLD_PREFIX = "metallb.universe.tf/";
 
     /** The key that the controller writes, with the pool's name. */
@@ -45,8 +45,8 @@ public record ServiceAnnotations(
     private static final String POOL = "address-pool";
     private static final String SHARING = "allow-shared-ip";
 
-    /** In the order of their names. */
-    private static final List<String> READ = List.of(POOL, SHARING, ADDRESSES);
+    /** The sorted names of the annotations that are read with both prefixes. */
+    private static final List<String> REQUEST_NAMES = List.of(POOL, SHARING, ADDRESSES);
 
     /** The keys that users may set with the new prefix, sorted. */
     static final List<String> FOR_USERS =
@@ -60,12 +60,12 @@ public record ServiceAnnotations(
         unknown = List.copyOf(unknown);
     }
 
-    /** Picks ours out of all annotations of a Service. */
+    /** Extracts the MetalLB annotations from all annotations of a Service. */
     public static ServiceAnnotations of(Map<String, String> annotations) {
         List<String> deprecated = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         for (Map.Entry<String, String> annotation :
-                annotations.entrySet()) { // a map keeps the set of its keys, once asked for
+                annotations.entrySet()) { // Not keySet(), which each map would cache.
             String key = annotation.getKey();
             boolean old = key.startsWith(OLD_PREFIX);
             if (old || key.startsWith(PREFIX)) {
@@ -80,10 +80,10 @@ public record ServiceAnnotations(
         unknown.sort(null);
         return new ServiceAnnotations(
                 read(annotations, ADDRESSES),
-                name(read(annotations, POOL)),
+                trimName(read(annotations, POOL)),
                 read(annotations, SHARING),
                 Optional.ofNullable(annotations.get(ALLOCATED_FROM)),
-                Optional.ofNullable(annotations.get(FORMERLY_FROM)).map(ServiceAnnotations::name),
+                Optional.ofNullable(annotations.get(FORMERLY_FROM)).map(ServiceAnnotations::trimName),
                 deprecated,
                 deprecated.isEmpty() ? List.of() : overruled(annotations),
                 unknown);
@@ -94,32 +94,32 @@ public record ServiceAnnotations(
                 || key.equals(Service.ADDRESS_HISTORY)
                 || key.equals(FORMERLY_FROM)
                 || key.equals(HomeNode.ANNOTATION)
-                || READ.contains(key.substring(key.indexOf('/') + 1));
+                || REQUEST_NAMES.contains(key.substring(key.indexOf('/') + 1));
     }
 
-    private static String meaning(String name, String value) {
-        return name.equals(SHARING) ? value : name(value);
+    private static String normalize(String name, String value) {
+        return name.equals(SHARING) ? value : trimName(value);
     }
 
     /** Trims the value. A value of only whitespace is kept, so that it counts as an invalid request. */
-    private static String name(String value) {
+    private static String trimName(String value) {
         String trimmed = Blanks.trim(value);
         return trimmed.isEmpty() ? value : trimmed;
     }
 
     private static List<String> overruled(Map<String, String> annotations) {
         List<String> overruled = new ArrayList<>();
-        for (String name : READ) {
+        for (String name : REQUEST_NAMES) {
             String old = annotations.get(OLD_PREFIX + name);
             String value = annotations.get(PREFIX + name);
-            if (old != null && value != null && !meaning(name, value).equals(meaning(name, old))) {
+            if (old != null && value != null && !normalize(name, value).equals(normalize(name, old))) {
                 overruled.add(OLD_PREFIX + name);
             }
         }
         return overruled;
     }
 
-    /** The key with the new prefix in place of the old one. */
+    /** Returns the key with the current prefix instead of the deprecated one. */
     public static String successor(String deprecated) {
         return PREFIX + deprecated.substring(OLD_PREFIX.length());
     }

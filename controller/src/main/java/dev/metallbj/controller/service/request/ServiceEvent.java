@@ -3,20 +3,19 @@ package dev.metallbj.controller.service.request;
 import dev.metallbj.text.Truncation;
 
 /**
- * An Event to raise on the Service.
+ * An Event to emit on a Service.
  *
- * @param type Normal or Warning
  * @param reason for example {@code IPAllocated}
- * @param message for people; cut at 1,024 characters, for which Events have room
+ * @param message truncated to 1,024 characters, the limit for Events
  */
 public record ServiceEvent(Type type, String reason, String message) {
-    private static final int MAX_MESSAGE = 1024;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
     public ServiceEvent {
-        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE);
+        message = Truncation.escapeAndTruncate(message, MAX_MESSAGE_LENGTH);
     }
 
-    /** The two types of Kubernetes events. */
+    /** The types of Kubernetes Events. */
     public enum Type {
         NORMAL("Normal"),
         WARNING("Warning");
@@ -27,7 +26,7 @@ public record ServiceEvent(Type type, String reason, String message) {
             this.text = text;
         }
 
-        /** {@code Normal} or {@code Warning}. */
+        /** Returns {@code Normal} or {@code Warning}. */
         @Override
         public String toString() {
             return text;

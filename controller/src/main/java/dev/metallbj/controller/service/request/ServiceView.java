@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param uid {@code metadata.uid}
  * @param revision {@code metadata.resourceVersion}; 0 if that is not a number
  * @param created {@code metadata.creationTimestamp}; older Services are served first
- * @param labels the Service's labels
  * @param annotations the MetalLB annotations
  * @param type {@code spec.type}; empty means ClusterIP
  * @param loadBalancerClass {@code spec.loadBalancerClass}
@@ -71,7 +70,7 @@ public record ServiceView(
         return new Applicant(key, labels, ports, sharing());
     }
 
-    // Local with an empty selector counts as Cluster: nothing ties the address to a node (behaviour 3.3).
+    // Local with an empty selector counts as Cluster, because nothing ties the IP to a node (behaviour 3.3).
     private SharingKey sharing() {
         String sharingKey = annotations.allowSharedIp();
         if (sharingKey.isEmpty()) {

@@ -16,16 +16,15 @@ import java.util.TreeMap;
 public final class ServiceViews {
 
     /** The API server's default: packets reach the node with the Service's IP as their destination. */
-    private static final String OUR_IP_MODE = "VIP";
+    private static final String DEFAULT_IP_MODE = "VIP";
 
     private ServiceViews() {}
 
-    /** Namespace and name. */
     public static ServiceKey key(Service service) {
         return new ServiceKey(service.namespace(), service.name());
     }
 
-    /** Everything that a decision depends on. */
+    /** Returns the fields that planning depends on. */
     public static ServiceView of(Service service) {
         ServiceSpec spec = service.getSpec();
         return new ServiceView(
@@ -50,7 +49,7 @@ public final class ServiceViews {
                 StoredState.of(service));
     }
 
-    /** {@code status.loadBalancer.ingress[].ip}, in order; entries with only a hostname are left out. */
+    /** Returns {@code status.loadBalancer.ingress[].ip} in order, without entries that have only a hostname. */
     public static List<String> ingress(Service service) {
         List<String> addresses = new ArrayList<>(2);
         for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
@@ -69,7 +68,7 @@ public final class ServiceViews {
         List<String> entries = new ArrayList<>(2);
         for (LoadBalancerIngress entry : service.getStatus().loadBalancer().ingress()) {
             boolean plain = entry.hostname().isEmpty()
-                    && (entry.ipMode().isEmpty() || entry.ipMode().equals(OUR_IP_MODE));
+                    && (entry.ipMode().isEmpty() || entry.ipMode().equals(DEFAULT_IP_MODE));
             entries.add(plain ? entry.ip() : entry.ip() + " " + entry.hostname() + " " + entry.ipMode());
         }
         return entries;
@@ -104,7 +103,7 @@ public final class ServiceViews {
                 case "IPv4" -> families.add(IpFamily.IPV4);
                 case "IPv6" -> families.add(IpFamily.IPV6);
                 default -> {
-                    // The API server knows no third family.
+                    // The API server accepts no other family.
                 }
             }
         }

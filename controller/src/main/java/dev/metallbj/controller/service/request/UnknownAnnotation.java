@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /** Builds the warning for an unrecognized annotation with a MetalLB prefix, which is usually a misspelling. */
 public final class UnknownAnnotation {
-    /** Share of the characters that two names must have in common, in one order, to be taken for one. */
-    private static final double ALIKE = 0.5;
+    /** The similarity above which a known name is suggested. */
+    private static final double MIN_SIMILARITY = 0.5;
 
     private UnknownAnnotation() {}
 
@@ -16,13 +16,13 @@ public final class UnknownAnnotation {
 
     /** Describes the annotation with this key, and suggests the one that was probably meant. Any thread. */
     public static String message(String key) {
-        String name = plain(key.substring(key.indexOf('/') + 1));
+        String name = normalize(key.substring(key.indexOf('/') + 1));
         String nearest = "";
-        double best = ALIKE;
+        double best = MIN_SIMILARITY;
         for (String known : ServiceAnnotations.FOR_USERS) {
-            double likeness = likeness(name, plain(known));
-            if (likeness > best) {
-                best = likeness;
+            double similarity = similarity(name, normalize(known));
+            if (similarity > best) {
+                best = similarity;
                 nearest = known;
             }
         }
@@ -35,12 +35,15 @@ public final class UnknownAnnotation {
     }
 
     /** Drops case and separators, which are the most common mistakes. */
-    private static String plain(String name) {
+    private static String normalize(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    /** 0 to 1: twice the length of the longest common subsequence, in relation to both lengths. */
-    private static double likeness(String a, String b) {
+    /**
+     * Returns a value from 0 to 1: twice the length of the longest common subsequence, divided by the sum of both
+     * lengths.
+     */
+    private static double similarity(String a, String b) {
         int[] common = new int[b.length() + 1];
         for (int i = 0; i < a.length(); i++) {
             int diagonal = 0;

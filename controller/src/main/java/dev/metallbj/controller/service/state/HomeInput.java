@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the {@code metallb.io/Home} condition and the {@code metallb.io/home} annotation of a Service mean together
+ * The combined meaning of a Service's {@code metallb.io/Home} condition and {@code metallb.io/home} annotation
  * (behaviour 3.6). Pure.
  *
  * @param home the home node that they name, if it is usable
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record HomeInput(
         Optional<HomeNode> home, Request request, Annotation annotation, Optional<ServiceEvent> warning) {
     /** The length of the longest node name. Longer values are truncated in messages. */
-    private static final int MAX_QUOTED = 253;
+    private static final int MAX_QUOTED_LENGTH = 253;
 
     /** The states of the annotation. */
     enum Annotation {
@@ -39,7 +39,8 @@ public record HomeInput(
     }
 
     /**
-     * Reads both. A home node that the controller wrote counts even if the node is gone, because the node can return.
+     * Reads the condition and the annotation. A home node that the controller wrote counts even if the node is gone,
+     * because the node can return.
      *
      * @param revision the Service's resourceVersion; 0 if that is not a number
      * @param exists whether a node of this name may exist
@@ -67,7 +68,8 @@ public record HomeInput(
         if (annotated.request == Request.THIS_NODE && !text.contains("@")) {
             return annotated;
         }
-        // A revision from another cluster moves nothing. It must not stay either: it would become valid some day.
+        // A revision from another cluster does not move the IP. It must be replaced, because it would become valid once
+        // this cluster reaches that resourceVersion.
         Request request = annotated.request == Request.ANY_NODE ? Request.ANY_NODE : stored.request;
         return new HomeInput(stored.home, request, Annotation.EDITED, annotated.warning);
     }
@@ -111,7 +113,7 @@ public record HomeInput(
     }
 
     private static ServiceEvent unknownHome(ServiceKey service, String value, boolean isValidName) {
-        String quoted = Truncation.truncate(value, MAX_QUOTED);
+        String quoted = Truncation.truncate(value, MAX_QUOTED_LENGTH);
         return ServiceEvent.warning(
                 "UnknownHome",
                 "The annotation " + HomeNode.ANNOTATION + " of the Service " + service + " has no effect: \"" + quoted

@@ -43,24 +43,23 @@ public final class HomePlanner {
     private final Allocator allocator;
     private final ClusterInputs inputs;
     private final HomeTable table = new HomeTable();
-    private final CorrectionRateLimiter requests = new CorrectionRateLimiter();
+    private final CorrectionRateLimiter corrections = new CorrectionRateLimiter();
     private final Map<ServiceKey, String> announcedBy = new HashMap<>();
     private List<Pool> pools = List.of();
     private Optional<Announcers> announcers = Optional.empty();
     private Optional<Candidates> candidates = Optional.empty();
     private boolean speakerReportsRead;
 
-    /** Without knowing any home. */
     public HomePlanner(Allocator allocator, ClusterInputs inputs) {
         this.allocator = allocator;
         this.inputs = inputs;
     }
 
-    /** Other pools are in force, and these assignments have ended by that. */
-    public void configure(List<Pool> inForce, Collection<Assignment> lost) {
-        pools = inForce;
+    /** Applies new pools, and forgets the home nodes of the assignments that the change ended. */
+    public void configure(List<Pool> newPools, Collection<Assignment> lost) {
+        pools = newPools;
         candidates = Optional.empty();
-        lost.forEach(one -> free(one, List.of()));
+        lost.forEach(one -> forgetReleasedIps(one, List.of()));
     }
 
     /**
@@ -72,9 +71,9 @@ public final class HomePlanner {
         List<Written> all = new ArrayList<>();
         for (ServiceView service : services) {
             Optional<HomeNode> home = HomeInput.lastWritten(service.state(), service.revision());
-            Optional<Assignment> has = home.flatMap(_ -> allocator.assignment(service.key()));
-            if (has.isPresent() && table.of(has.get().addresses()).isEmpty()) {
-                all.add(new Written(home.get(), has.get().addresses()));
+            Optional<Assignment> assignment = home.flatMap(_ -> allocator.assignment(service.key()));
+            if (assignment.isPresent() && table.of(assignment.get().addresses()).isEmpty()) {
+                all.add(new Written(home.get(), assignment.get().addresses()));
             }
         }
         all.sort(Comparator.comparingLong(one -> one.home().revision()));
@@ -98,9 +97,9 @@ public final class HomePlanner {
     }
 
     /**
-     * To be taken into account when the Service is planned next.
+     * Records the node that announces the Service, for the next time that the Service is planned.
      *
-     * @param announcer the node that has announced it for some time; empty = not known
+     * @param announcer the confirmed announcing node; empty if unknown
      */
     public void correct(ServiceKey service, Optional<String> announcer) {
         announcer.ifPresent(node -> announcedBy.put(service, node));
@@ -114,8 +113,8 @@ public final class HomePlanner {
     /** Must be called for every plan, so that released IPs lose their home node. */
     public void follow(Plan plan) {
         plan.before()
-                .ifPresent(before ->
-                        free(before, plan.after().map(Assignment::addresses).orElse(List.of())));
+                .ifPresent(before -> forgetReleasedIps(
+                        before, plan.after().map(Assignment::addresses).orElse(List.of())));
     }
 
     /**
@@ -140,14 +139,14 @@ public final class HomePlanner {
         boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
         Optional<String> written = input.home().map(HomeNode::name);
         Facts facts =
-                new Facts(!keepsOne(service, addresses), written, input.request(), table.of(addresses), announcer);
+                new Facts(!keepsAnyIp(service, addresses), written, input.request(), table.of(addresses), announcer);
         if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
             return moveTo(input.home().orElseThrow(), service, addresses, facts, input, false);
         }
-        Optional<String> node = isToWait(facts)
+        Optional<String> node = mustWaitForReports(facts)
                 ? Optional.empty()
-                : node(facts, service, plan.after().get());
-        boolean ignoresEdit = isEdited && (node.isEmpty() || isRepeated(service, facts, now));
+                : chooseNode(facts, service, plan.after().get());
+        boolean ignoresEdit = isEdited && (node.isEmpty() || isRateLimited(service, facts, now));
         // An edit gets a new revision even if the node stays, because the speakers have counted the edit as one.
         boolean stays = node.isEmpty()
                 || ignoresEdit && facts.request() != Request.NOTHING
@@ -174,7 +173,7 @@ public final class HomePlanner {
                 Optional.of(home.text()), input, leavesAnnotation, followers(service.key(), addresses, facts, home));
     }
 
-    private Optional<String> node(Facts facts, ServiceView service, Assignment assignment) {
+    private Optional<String> chooseNode(Facts facts, ServiceView service, Assignment assignment) {
         return switch (HomeRule.of(facts)) {
             case Verdict.AsItIs _ -> Optional.empty();
             case Verdict.Node(String name) -> Optional.of(name);
@@ -189,16 +188,16 @@ public final class HomePlanner {
      * Returns whether rebalancing must wait because the IP's current node is unknown, which could cause a needless
      * move.
      */
-    private boolean isToWait(Facts facts) {
+    private boolean mustWaitForReports(Facts facts) {
         return facts.request() == Request.ANY_NODE
                 && !facts.isNew()
                 && !speakerReportsRead
                 && facts.known().isEmpty();
     }
 
-    private boolean isRepeated(ServiceView service, Facts facts, long now) {
+    private boolean isRateLimited(ServiceView service, Facts facts, long now) {
         return !facts.isNew()
-                && !requests.tryAcquire(
+                && !corrections.tryAcquire(
                         service.key(), service.state().homeAnnotation().orElse(""), now);
     }
 
@@ -214,7 +213,7 @@ public final class HomePlanner {
         return others;
     }
 
-    private void free(Assignment before, List<IpAddress> kept) {
+    private void forgetReleasedIps(Assignment before, List<IpAddress> kept) {
         for (IpAddress address : before.addresses()) {
             if (!kept.contains(address)
                     && allocator.othersWith(address, before.service()).isEmpty()) {
@@ -223,7 +222,7 @@ public final class HomePlanner {
         }
     }
 
-    private static boolean keepsOne(ServiceView service, List<IpAddress> addresses) {
+    private static boolean keepsAnyIp(ServiceView service, List<IpAddress> addresses) {
         for (String text : service.ingress()) {
             if (IpAddress.tryParse(text).filter(addresses::contains).isPresent()) {
                 return true;

@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * Decides which conditions and annotation copies a Service should have (behaviour 3.7).
  *
- * <p>The controller writes a condition and its copy in one request. A copy that differs from its condition was therefore
- * removed or overwritten by another client, and is left alone from then on. This needs no memory, so it holds across
- * restarts.
+ * <p>The controller writes a condition and its copy in one request. A copy that differs from its condition was
+ * therefore removed or overwritten by another client, and is left alone from then on. This needs no memory, so it holds
+ * across restarts.
  *
  * <p>Pure and not thread-safe; one instance per leadership term.
  */

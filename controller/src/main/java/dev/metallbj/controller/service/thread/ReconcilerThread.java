@@ -19,7 +19,7 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor executor;
 
-    /** Starts the thread with the first task. */
+    /** Creates the executor. The thread starts with the first task. */
     public ReconcilerThread() {
         executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "reconciler");
@@ -30,7 +30,7 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** For JOSDK, which shuts it down when the operator stops. */
+    /** Returns the executor for JOSDK, which shuts it down when the operator stops. */
     public ExecutorService service() {
         return executor;
     }
@@ -50,7 +50,7 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Runs the task again and again, {@code period} after its last end. */
+    /** Runs the task repeatedly, with a delay of {@code period} between runs. */
     public void every(Duration period, Runnable task) {
         try {
             var _ = executor.scheduleWithFixedDelay(
@@ -60,19 +60,19 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         }
     }
 
-    /** Stops at once: the running task is interrupted, those that wait are forgotten. */
+    /** Stops immediately. The running task is interrupted, and queued tasks are dropped. */
     @Override
     public void close() {
         executor.shutdownNow();
     }
 
-    /** A task that fails must neither vanish without a word nor stop the thread or the timer it runs on. */
+    /** Logs a task's exception, which the executor would otherwise swallow and which would cancel a periodic task. */
     private static Runnable guarded(Runnable task) {
         return () -> {
             try {
                 task.run();
-            } catch (RuntimeException unexpected) {
-                LOG.atError().setCause(unexpected).log("unexpected failure in the reconciler thread");
+            } catch (RuntimeException e) {
+                LOG.atError().setCause(e).log("unexpected failure in the reconciler thread");
             }
         };
     }

@@ -17,40 +17,40 @@ import java.util.Optional;
  */
 public final class LatestServiceCache {
 
-    /** The cache of the watch. */
+    /** The watch cache. */
     public interface Cache {
-        /** The Service as last seen by the watch. */
+        /** Returns the Service from its last watch event. */
         Optional<Service> get(ServiceKey key);
 
-        /** All Services that the watch knows, in no order. */
+        /** Returns all cached Services, in no particular order. */
         List<Service> all();
     }
 
     private final Cache cache;
-    private final Map<ServiceKey, Service> ahead = new HashMap<>();
+    private final Map<ServiceKey, Service> responses = new HashMap<>();
 
     public LatestServiceCache(Cache cache) {
         this.cache = cache;
     }
 
-    /** Empty when the Service is gone, also when only the watch knows so. */
+    /** Returns the latest state of the Service; empty if it is not in the watch cache. */
     public Optional<Service> latest(ServiceKey key) {
         Optional<Service> watched = cache.get(key);
-        Service answered = ahead.get(key);
-        if (answered == null) {
+        Service response = responses.get(key);
+        if (response == null) {
             return watched;
         }
-        if (watched.isPresent() && isNewer(answered, watched.get())) {
-            return Optional.of(answered);
+        if (watched.isPresent() && isNewer(response, watched.get())) {
+            return Optional.of(response);
         }
-        ahead.remove(key);
+        responses.remove(key);
         return watched;
     }
 
-    /** The newest state of all Services, in no order. */
+    /** Returns the latest state of all Services, in no particular order. */
     public List<Service> all() {
         List<Service> services = cache.all();
-        if (ahead.isEmpty()) {
+        if (responses.isEmpty()) {
             return services;
         }
         List<Service> latest = new ArrayList<>(services.size());
@@ -61,23 +61,23 @@ public final class LatestServiceCache {
     }
 
     /** Records the response to one of our requests. */
-    public void learned(Service answer) {
-        ahead.put(ServiceViews.key(answer), answer);
+    public void learned(Service response) {
+        responses.put(ServiceViews.key(response), response);
     }
 
     /** Discards the responses before a relist. The list is authoritative, even if it is older after an etcd restore. */
     public void forgetAnswers() {
-        ahead.clear();
+        responses.clear();
     }
 
-    /** The Service is gone. */
+    /** Forgets a deleted Service. */
     public void forget(ServiceKey key) {
-        ahead.remove(key);
+        responses.remove(key);
     }
 
     /** Returns whether the response is a later state of the same object. If that is unknown, the watch wins. */
-    private static boolean isNewer(Service answered, Service watched) {
-        return answered.isSameAs(watched)
-                && ResourceVersions.isNewer(answered.resourceVersion(), watched.resourceVersion());
+    private static boolean isNewer(Service response, Service watched) {
+        return response.isSameAs(watched)
+                && ResourceVersions.isNewer(response.resourceVersion(), watched.resourceVersion());
     }
 }

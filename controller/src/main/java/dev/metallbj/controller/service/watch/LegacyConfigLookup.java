@@ -16,28 +16,29 @@ import java.util.function.Supplier;
 public final class LegacyConfigLookup {
 
     /** The shortest interval between checks. It doubles each time until the result changes. */
-    private static final Duration SHORTEST = Duration.ofSeconds(2);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
 
     private final Supplier<Optional<String>> found;
-    private final Consumer<Runnable> looking;
+    private final Consumer<Runnable> startCheck;
     private final ReconcilerThread thread;
     // The decisions that wait for the running check.
     private final List<Runnable> decisions = new ArrayList<>();
-    private Duration pause = SHORTEST;
-    private Optional<Long> lastLook = Optional.empty();
-    private boolean waits;
+    private Duration interval = MIN_INTERVAL;
+    private Optional<Long> lastCheck = Optional.empty();
+    private boolean checkScheduled;
 
     /**
-     * Makes no check yet.
+     * Creates the lookup without starting a check.
      *
      * @param found returns the legacy ConfigMap, if the last check found one
-     * @param looking starts a check, and runs its argument when the result is known
+     * @param startCheck starts a check, and runs its argument when the result is known
      */
-    public LegacyConfigLookup(Supplier<Optional<String>> found, Consumer<Runnable> looking, ReconcilerThread thread) {
+    public LegacyConfigLookup(
+            Supplier<Optional<String>> found, Consumer<Runnable> startCheck, ReconcilerThread thread) {
         this.found = found;
-        this.looking = looking;
+        this.startCheck = startCheck;
         this.thread = thread;
     }
 
@@ -48,17 +49,17 @@ public final class LegacyConfigLookup {
 
     /** Runs the decision once the result is known, which is at once if the last check was recent. */
     public void whenKnown(Runnable decision) {
-        if (decisions.isEmpty() && left() > 0) {
+        if (decisions.isEmpty() && nanosUntilNextCheck() > 0) {
             decision.run();
             return;
         }
         decisions.add(decision);
         if (decisions.size() == 1) {
-            look(this::decide);
+            check(this::runDecisions);
         }
     }
 
-    private void decide() {
+    private void runDecisions() {
         List<Runnable> inOrder = List.copyOf(decisions);
         decisions.clear();
         inOrder.forEach(Runnable::run);
@@ -66,28 +67,30 @@ public final class LegacyConfigLookup {
 
     /** Checks once more after the current interval. */
     public void lookLater(Runnable then) {
-        if (!waits) {
-            waits = true;
-            thread.after(Duration.ofNanos(Math.max(0, left())), () -> {
-                waits = false;
-                look(then);
+        if (!checkScheduled) {
+            checkScheduled = true;
+            thread.after(Duration.ofNanos(Math.max(0, nanosUntilNextCheck())), () -> {
+                checkScheduled = false;
+                check(then);
             });
         }
     }
 
-    private void look(Runnable then) {
-        lastLook = Optional.of(System.nanoTime());
+    private void check(Runnable then) {
+        lastCheck = Optional.of(System.nanoTime());
         Optional<String> before = found.get();
-        looking.accept(() -> {
-            Duration longer = pause.multipliedBy(2);
-            boolean news = !found.get().equals(before);
-            pause = news ? SHORTEST : longer.compareTo(LONGEST) < 0 ? longer : LONGEST;
+        startCheck.accept(() -> {
+            Duration longer = interval.multipliedBy(2);
+            boolean changed = !found.get().equals(before);
+            interval = changed ? MIN_INTERVAL : longer.compareTo(MAX_INTERVAL) < 0 ? longer : MAX_INTERVAL;
             then.run();
         });
     }
 
-    /** Nanoseconds of the pause that are left; 0 and less = none. */
-    private long left() {
-        return lastLook.map(last -> last + pause.toNanos() - System.nanoTime()).orElse(0L);
+    /** Returns the nanoseconds until the next check is allowed; zero or less if it is allowed now. */
+    private long nanosUntilNextCheck() {
+        return lastCheck
+                .map(last -> last + interval.toNanos() - System.nanoTime())
+                .orElse(0L);
     }
 }

@@ -25,9 +25,9 @@ public final class NodeAddresses implements AutoCloseable {
     private final Informers informers;
     private final ObjectCache<Node> cache;
     private final Consumer<Map<IpAddress, String>> listener;
-    // The client's callback thread only.
+    // These two fields are used only on the client's callback thread.
     private final Map<String, Set<IpAddress>> byNode = new HashMap<>();
-    private boolean read;
+    private boolean synced;
     private volatile Map<IpAddress, String> all = Map.of();
 
     /**
@@ -46,28 +46,28 @@ public final class NodeAddresses implements AutoCloseable {
         });
     }
 
-    /** Begins to watch; returns at once. */
-    public void start(WatchRights rights) {
-        rights.whenGranted(
+    /** Starts the watch and returns at once. */
+    public void start(WatchRights permissions) {
+        permissions.whenGranted(
                 NODES,
                 "Services may be assigned IPs that belong to nodes, and the controller chooses no home nodes",
                 () -> informers.start(() -> {
-                    read = true;
+                    synced = true;
                     publish();
                 }));
     }
 
-    /** As last seen; none before they are read. Any thread. */
+    /** Returns the node name for each node IP; empty until the Nodes are synced. Any thread. */
     public Map<IpAddress, String> all() {
         return all;
     }
 
-    /** Every Node as last seen. Any thread. */
+    /** Visits every cached Node. Any thread. */
     public void forEach(Consumer<Node> reader) {
         cache.forEach(reader);
     }
 
-    /** The same as long as no Node has come, changed or gone. Any thread. */
+    /** Returns a counter that changes whenever a Node is created, changed or deleted. Any thread. */
     public long changes() {
         return cache.changes();
     }
@@ -80,7 +80,7 @@ public final class NodeAddresses implements AutoCloseable {
         } else {
             byNode.put(change.key(), now);
         }
-        if (read && !now.equals(before)) {
+        if (synced && !now.equals(before)) {
             publish();
         }
     }
@@ -95,7 +95,7 @@ public final class NodeAddresses implements AutoCloseable {
     private static Set<IpAddress> addresses(Node node) {
         Set<IpAddress> addresses = new HashSet<>();
         for (NodeAddress entry : node.getStatus().addresses()) {
-            IpAddress.tryParse(entry.address()).ifPresent(addresses::add); // others are names
+            IpAddress.tryParse(entry.address()).ifPresent(addresses::add); // The other entries are host names.
         }
         return addresses;
     }

@@ -14,36 +14,38 @@ public final class RelistTracker implements Listings.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(RelistTracker.class);
 
     private final ReconcilerThread thread;
-    private final Runnable begins;
-    private final Runnable ends;
-    // The reconciler's thread only.
-    private boolean open;
+    private final Runnable onStart;
+    private final Runnable onEnd;
+    // Used only on the reconciler thread.
+    private boolean relisting;
     private int freed;
 
     /**
      * Starts without a relist in progress.
      *
-     * @param begins called on the reconciler thread before the relist's events
-     * @param ends called there after them
+     * @param onStart called on the reconciler thread before the relist's events
+     * @param onEnd called on the reconciler thread after them
      */
-    public RelistTracker(ReconcilerThread thread, Runnable begins, Runnable ends) {
+    public RelistTracker(ReconcilerThread thread, Runnable onStart, Runnable onEnd) {
         this.thread = thread;
-        this.begins = begins;
-        this.ends = ends;
-    }
-
-    /** Whether something may be missing; on the reconciler's thread. */
-    public boolean isOpen() {
-        return open;
+        this.onStart = onStart;
+        this.onEnd = onEnd;
     }
 
     /**
-     * A Service is gone; on the reconciler's thread.
+     * Returns whether a relist is in progress, so that the cache may be incomplete. Call this on the reconciler thread.
+     */
+    public boolean isOpen() {
+        return relisting;
+    }
+
+    /**
+     * Counts a deleted Service for the log. Call this on the reconciler thread.
      *
-     * @param hadAddress whether a controller of ours had given it one
+     * @param hadAddress whether the Service had an IP from a pool
      */
     public void gone(boolean hadAddress) {
-        if (open && hadAddress) {
+        if (relisting && hadAddress) {
             freed++;
         }
     }
@@ -51,9 +53,9 @@ public final class RelistTracker implements Listings.Listener {
     @Override
     public void listing() {
         thread.execute(() -> {
-            if (!open) {
-                open = true;
-                begins.run();
+            if (!relisting) {
+                relisting = true;
+                onStart.run();
             }
         });
     }
@@ -61,10 +63,10 @@ public final class RelistTracker implements Listings.Listener {
     @Override
     public void complete() {
         thread.execute(() -> {
-            if (open) {
-                open = false;
+            if (relisting) {
+                relisting = false;
                 report();
-                ends.run();
+                onEnd.run();
             }
         });
     }

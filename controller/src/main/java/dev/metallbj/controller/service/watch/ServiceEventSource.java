@@ -29,13 +29,13 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     private final Consumer<ServiceKey> changed;
     private final AtomicLong newest = new AtomicLong();
     private volatile @Nullable IndexerResourceCache<Service> cache;
-    private volatile Consumer<ServiceKey> follower = _ -> {};
+    private volatile Consumer<ServiceKey> listener = _ -> {};
 
     /**
-     * Both are called on the client's thread, before JOSDK queues the same, and must not block.
+     * Creates the source. Both callbacks run on the client's thread before JOSDK queues the event, and must not block.
      *
-     * @param deleted a Service is gone; its last state
-     * @param changed a Service has changed, and JOSDK keeps that to itself
+     * @param deleted receives the last state of a deleted Service
+     * @param changed receives a changed Service that JOSDK does not reconcile
      */
     public ServiceEventSource(Consumer<Service> deleted, Consumer<ServiceKey> changed) {
         super(Service.class, "deletedServices");
@@ -43,7 +43,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         this.changed = changed;
     }
 
-    /** JOSDK has made its cache. */
+    /** Sets the cache, once JOSDK has created it. */
     public void readFrom(IndexerResourceCache<Service> primary) {
         cache = primary;
     }
@@ -58,12 +58,12 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         return cache().list(service -> true).toList();
     }
 
-    /** Whether JOSDK has made its cache. Any thread. */
+    /** Returns whether JOSDK has created its cache. Any thread. */
     public boolean isRead() {
         return cache != null;
     }
 
-    /** All Services as last seen; none before there is a cache. Any thread. */
+    /** Returns all cached Services; none before the cache exists. Any thread. */
     public List<Service> seen() {
         return isRead() ? all() : List.of();
     }
@@ -77,7 +77,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         return newest.get() >= ResourceVersions.number(resourceVersion);
     }
 
-    /** The highest resource version that the watch has seen; 0 where they are no numbers. Any thread. */
+    /** Returns the highest resourceVersion that the watch has seen; 0 if they are not numeric. Any thread. */
     public long revision() {
         return newest.get();
     }
@@ -98,23 +98,23 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
      * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
      * block.
      */
-    public void follow(Consumer<ServiceKey> other) {
-        follower = other;
+    public void follow(Consumer<ServiceKey> newListener) {
+        listener = newListener;
     }
 
-    private void saw(Service service) {
-        follower.accept(ServiceViews.key(service));
+    private void recordEvent(Service service) {
+        listener.accept(ServiceViews.key(service));
         newest.accumulateAndGet(ResourceVersions.number(service.resourceVersion()), Math::max);
     }
 
     @Override
     public void onResourceCreated(Service service) {
-        saw(service);
+        recordEvent(service);
     }
 
     @Override
     public void onResourceDeleted(Service service) {
-        saw(service);
+        recordEvent(service);
         deleted.accept(service);
     }
 
@@ -124,7 +124,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
      */
     @Override
     public void onResourceUpdated(Service after, Service before) {
-        saw(after);
+        recordEvent(after);
         if (!after.isSameAs(before)) {
             deleted.accept(before);
         }

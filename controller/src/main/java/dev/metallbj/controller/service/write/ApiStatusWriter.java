@@ -36,7 +36,6 @@ public final class ApiStatusWriter implements StatusWriter {
     private final Term term;
     private final Clock clock = Clock.systemUTC();
 
-    /** @param term in which it writes */
     public ApiStatusWriter(Term term) {
         this.term = term;
     }
@@ -74,11 +73,11 @@ public final class ApiStatusWriter implements StatusWriter {
             Optional<Service> written = term.write(patch(change)::write);
             written.ifPresent(after -> term.wroteService(after.resourceVersion()));
             return written.<Outcome>map(Outcome.Written::new).orElseGet(Outcome.NotLeading::new);
-        } catch (KubernetesClientException failed) {
-            return switch (Failure.of(failed)) {
+        } catch (KubernetesClientException e) {
+            return switch (Failure.of(e)) {
                 case GONE -> new Outcome.Outdated(Optional.empty());
                 case CONFLICT -> read(change.service());
-                case FORBIDDEN, BAD_REQUEST, SERVER -> classify(failed);
+                case FORBIDDEN, BAD_REQUEST, SERVER -> classify(e);
             };
         }
     }
@@ -89,12 +88,14 @@ public final class ApiStatusWriter implements StatusWriter {
                     .inNamespace(key.namespace())
                     .withName(key.name())
                     .get())));
-        } catch (KubernetesClientException failed) {
-            return classify(failed);
+        } catch (KubernetesClientException e) {
+            return classify(e);
         }
     }
 
-    /** Addresses that stay are not named: with them their {@code ipMode} would go, and the hostnames of others. */
+    /**
+     * Omits the ingress list if it does not change, because replacing it would drop {@code ipMode} and any hostnames.
+     */
     private ServiceStatusPatch patch(StatusChange change) {
         boolean moves = change.movesAddresses();
         DesiredStatus write = change.write();
@@ -147,7 +148,7 @@ public final class ApiStatusWriter implements StatusWriter {
 
     private Optional<ConditionEdit> condition(StatusChange change) {
         if (change.write().condition().isEmpty()) {
-            return change.conditionBefore().map(there -> new ConditionEdit.Remove(ServiceStatus.ASSIGNED));
+            return change.conditionBefore().map(stored -> new ConditionEdit.Remove(ServiceStatus.ASSIGNED));
         }
         AssignedCondition condition = change.write().condition().get();
         return Optional.of(new ConditionEdit.Put(
@@ -160,12 +161,12 @@ public final class ApiStatusWriter implements StatusWriter {
     }
 
     /** A 403 can concern this request alone, because an admission policy can reject a single Service. */
-    private static Outcome classify(KubernetesClientException failed) {
-        String cause = Causes.line(failed);
-        if (Failure.of(failed) == Failure.SERVER) {
+    private static Outcome classify(KubernetesClientException e) {
+        String cause = Causes.line(e);
+        if (Failure.of(e) == Failure.SERVER) {
             return new Outcome.Unreachable(cause);
         }
-        Optional<String> message = Optional.ofNullable(failed.getStatus()).map(Status::getMessage);
+        Optional<String> message = Optional.ofNullable(e.getStatus()).map(Status::getMessage);
         return new Outcome.Refused(cause.startsWith(RBAC_ADVICE) ? cause : message.orElse(cause));
     }
 }

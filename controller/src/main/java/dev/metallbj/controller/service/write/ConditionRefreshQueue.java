@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * used on the reconciler thread.
  */
 public final class ConditionRefreshQueue {
-    /** Writes after a quiet time. */
+    /** The number of writes that are allowed in a burst. */
     static final int AT_ONCE = 100;
 
     /** The interval after which one more write is allowed. */
@@ -47,7 +47,7 @@ public final class ConditionRefreshQueue {
         }
     }
 
-    /** Takes out those that may be written now. */
+    /** Removes and returns the Services that may be written now. */
     public List<ServiceKey> take() {
         List<ServiceKey> due = new ArrayList<>();
         while (allowance > 0 && !oldestFirst.isEmpty()) {
@@ -59,7 +59,7 @@ public final class ConditionRefreshQueue {
         return due;
     }
 
-    /** {@link #REFILL} has passed. */
+    /** Allows one more write. Call this once per {@link #REFILL}. */
     public void refill() {
         allowance = Math.min(AT_ONCE, allowance + 1);
     }

@@ -17,7 +17,6 @@ import java.util.Set;
 /**
  * A planned write to one Service.
  *
- * @param service the Service's namespace and name
  * @param uid the planned Service's UID, which distinguishes it from a recreated one
  * @param resourceVersion the version that was planned
  * @param generation the generation that was planned; 0 if there is none
@@ -49,12 +48,12 @@ public record StatusChange(
 
     /** Creates a change of the stored state that leaves the IPs and the Assigned condition as they are. */
     public static StatusChange ofState(ServiceKey key, Service service, StoredState state) {
-        DesiredStatus asItIs =
+        DesiredStatus unchanged =
                 new DesiredStatus(ServiceViews.entries(service), pool(service), ServiceViews.condition(service));
-        return of(key, service, asItIs, List.of()).withState(state);
+        return of(key, service, unchanged, List.of()).withState(state);
     }
 
-    /** As above, with the object that names this Service elsewhere: it stays in maps. */
+    /** Like {@link #of(Service, DesiredStatus, List)}, but reuses an existing key object to save memory. */
     public static StatusChange of(ServiceKey key, Service service, DesiredStatus write, List<ServiceEvent> events) {
         StoredState state = StoredState.of(service);
         return new StatusChange(
@@ -76,7 +75,7 @@ public record StatusChange(
         return with(wanted, events);
     }
 
-    /** The same, with the events of an attempt at the same write that did not get through. */
+    /** Returns this change with the Events of an earlier, failed attempt at the same write. */
     public StatusChange after(StatusChange earlier) {
         if (!earlier.uid.equals(uid) || !earlier.write.equals(write)) {
             return this;
@@ -106,7 +105,7 @@ public record StatusChange(
         return latest.uid().equals(uid)
                 && ServiceViews.entries(latest).equals(write.ingress())
                 && pool(latest).equals(write.pool())
-                && isSaidIn(ServiceViews.condition(latest))
+                && conditionMatches(ServiceViews.condition(latest))
                 && (!changesOnlyState() || StoredState.of(latest).equals(state));
     }
 
@@ -117,20 +116,20 @@ public record StatusChange(
                 && write.condition().equals(conditionBefore);
     }
 
-    /** Whether addresses or annotation change; otherwise only the condition does. */
+    /** Returns whether the IPs or the pool annotation change. */
     public boolean movesAddresses() {
         return !before.equals(write.ingress()) || !poolBefore.equals(write.pool());
     }
 
-    /** Whether the {@code status} of the condition changes, and with it its time. */
+    /** Returns whether the {@code status} of the condition changes, and therefore its transition time. */
     boolean turnsCondition() {
         return !conditionBefore
                 .map(AssignedCondition::assigned)
                 .equals(write.condition().map(AssignedCondition::assigned));
     }
 
-    private boolean isSaidIn(Optional<AssignedCondition> there) {
-        return write.condition().map(condition -> condition.isSaidBy(there)).orElse(there.isEmpty());
+    private boolean conditionMatches(Optional<AssignedCondition> stored) {
+        return write.condition().map(condition -> condition.isSaidBy(stored)).orElse(stored.isEmpty());
     }
 
     private static Optional<String> pool(Service service) {

@@ -25,13 +25,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class StatusWriteQueue {
 
-    /** Requests at the same time. More does not make a server faster, and each needs a thread while it lasts. */
+    /**
+     * The maximum number of concurrent requests. More would not speed up the API server, and each one needs a thread.
+     */
     public static final int IN_FLIGHT = 8;
 
-    /** Of these that many may be changes of a home, so that an address never waits for them. */
+    /** The limit for writes of only the stored state. It is lower, so that IP assignments never wait for them. */
     static final int HOMES_IN_FLIGHT = 2;
 
-    private static final int CONFLICTS_AT_ONCE = 3;
+    private static final int MAX_IMMEDIATE_RETRIES = 3;
 
     /** At the longest backoff this is at most 30 minutes, so a new Event is emitted before the last one expires. */
     private static final int REJECTIONS_PER_EVENT = 60;
@@ -44,12 +46,12 @@ public final class StatusWriteQueue {
      * The backoff while the API server is unreachable. It is short because IPs wait for it, and at most
      * {@link #IN_FLIGHT} requests retry.
      */
-    private static final Backoff AWAY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
+    private static final Backoff UNREACHABLE_BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
     /** Receives the results of writes on the reconciler thread. */
     public interface Owner {
-        /** The change is done. */
-        void written(StatusChange change, StatusWriter.Outcome.Written answer);
+        /** Called when the change has been written. */
+        void written(StatusChange change, StatusWriter.Outcome.Written response);
 
         /** The API server rejected the change. Called for the first rejection, and now and then while they continue. */
         void rejected(StatusChange change, String cause);
@@ -68,24 +70,24 @@ public final class StatusWriteQueue {
     private final DoubleSupplier random;
 
     private final LinkedHashMap<ServiceKey, StatusChange> queued = new LinkedHashMap<>();
-    private final LinkedHashMap<ServiceKey, StatusChange> homes = new LinkedHashMap<>();
+    private final LinkedHashMap<ServiceKey, StatusChange> queuedState = new LinkedHashMap<>();
     private final Map<ServiceKey, StatusChange> inFlight = new HashMap<>();
-    private final Set<ServiceKey> again = new HashSet<>();
+    private final Set<ServiceKey> toReconcile = new HashSet<>();
     // The Services that were deleted while a request was in flight, whose results are ignored.
     private final Set<ServiceKey> forgotten = new HashSet<>();
-    // Changes that failed: perhaps done, perhaps not.
+    // The changes whose requests failed. They may have been applied anyway.
     private final Map<ServiceKey, StatusChange> failed = new HashMap<>();
     private final Map<ServiceKey, Integer> failures = new HashMap<>();
     private final Map<ServiceKey, Integer> rejections = new HashMap<>();
-    private int unreachable;
+    private int unreachableCount;
     private boolean paused;
     private boolean closed;
 
     /**
-     * Without work yet.
+     * Creates an empty queue.
      *
      * @param requests runs the blocking requests, at least {@link #IN_FLIGHT} at a time
-     * @param random from 0 (inclusive) to 1 (exclusive)
+     * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
     public StatusWriteQueue(
             ReconcilerThread thread, Executor requests, StatusWriter writer, Owner owner, DoubleSupplier random) {
@@ -103,32 +105,32 @@ public final class StatusWriteQueue {
         if (!inFlight.containsKey(service)) {
             return false;
         }
-        again.add(service);
+        toReconcile.add(service);
         return true;
     }
 
     /** Withdraws a change that has not been sent, or whose outcome is unknown. */
     public Optional<StatusChange> withdraw(ServiceKey service) {
         StatusChange waiting = queued.remove(service);
-        StatusChange home = homes.remove(service);
+        StatusChange home = queuedState.remove(service);
         StatusChange unknown = failed.remove(service);
         return Optional.ofNullable(waiting != null ? waiting : home != null ? home : unknown);
     }
 
     /** Queues the change. No other change of this Service may be queued or in flight. */
     public void submit(StatusChange change) {
-        (change.changesOnlyState() ? homes : queued).put(change.service(), change);
+        (change.changesOnlyState() ? queuedState : queued).put(change.service(), change);
         send();
     }
 
-    /** The Service is gone: nothing about it is sent or tried again. */
+    /** Drops all queued writes and retries of a deleted Service. */
     public void forget(ServiceKey service) {
         queued.remove(service);
-        homes.remove(service);
+        queuedState.remove(service);
         failed.remove(service);
         failures.remove(service);
         rejections.remove(service);
-        again.remove(service);
+        toReconcile.remove(service);
         if (inFlight.containsKey(service)) {
             forgotten.add(service);
         }
@@ -138,7 +140,7 @@ public final class StatusWriteQueue {
     public void close() {
         closed = true;
         queued.clear();
-        homes.clear();
+        queuedState.clear();
         failed.clear();
         failures.clear();
     }
@@ -149,19 +151,19 @@ public final class StatusWriteQueue {
 
     private void send() {
         send(queued, IN_FLIGHT);
-        send(homes, HOMES_IN_FLIGHT);
+        send(queuedState, HOMES_IN_FLIGHT);
     }
 
-    /** @param most the limit for requests in flight, of any kind */
-    private void send(SequencedMap<ServiceKey, StatusChange> changes, int most) {
+    /** @param maxInFlight the limit for requests in flight, of any kind */
+    private void send(SequencedMap<ServiceKey, StatusChange> changes, int maxInFlight) {
         Iterator<StatusChange> next = changes.values().iterator();
-        while (!paused && !closed && inFlight.size() < most && next.hasNext()) {
+        while (!paused && !closed && inFlight.size() < maxInFlight && next.hasNext()) {
             StatusChange change = next.next();
             next.remove();
             inFlight.put(change.service(), change);
             requests.execute(() -> {
                 StatusWriter.Outcome outcome = attempt(change);
-                thread.execute(() -> ended(change, outcome));
+                thread.execute(() -> onFinished(change, outcome));
             });
         }
     }
@@ -169,58 +171,58 @@ public final class StatusWriteQueue {
     private StatusWriter.Outcome attempt(StatusChange change) {
         try {
             return writer.write(change);
-        } catch (RuntimeException unexpected) {
-            return new StatusWriter.Outcome.Unreachable(unexpected.toString());
+        } catch (RuntimeException e) {
+            return new StatusWriter.Outcome.Unreachable(e.toString());
         }
     }
 
-    private void ended(StatusChange change, StatusWriter.Outcome outcome) {
+    private void onFinished(StatusChange change, StatusWriter.Outcome outcome) {
         ServiceKey service = change.service();
         inFlight.remove(service);
         if (!forgotten.remove(service)) {
-            actOn(change, outcome);
+            handleOutcome(change, outcome);
         }
-        if (again.remove(service)) {
+        if (toReconcile.remove(service)) {
             owner.reconcileAgain(service);
         }
         send();
     }
 
-    private void actOn(StatusChange change, StatusWriter.Outcome outcome) {
+    private void handleOutcome(StatusChange change, StatusWriter.Outcome outcome) {
         switch (outcome) {
             case StatusWriter.Outcome.Written written -> {
-                unreachable = 0;
+                unreachableCount = 0;
                 failures.remove(change.service());
                 rejections.remove(change.service());
                 owner.written(change, written);
             }
-            case StatusWriter.Outcome.Outdated outdated -> outdated(change, outdated.latest());
-            case StatusWriter.Outcome.Refused refused -> refused(change, refused.cause());
+            case StatusWriter.Outcome.Outdated outdated -> onConflict(change, outdated.latest());
+            case StatusWriter.Outcome.Refused refused -> onRejected(change, refused.cause());
             case StatusWriter.Outcome.NotLeading _ -> close();
-            case StatusWriter.Outcome.Unreachable away -> unreachable(change, away.cause());
+            case StatusWriter.Outcome.Unreachable failure -> onUnreachable(change, failure.cause());
         }
     }
 
-    /** Decided again at once, unless this Service is changed by others all the time. */
-    private void outdated(StatusChange change, Optional<Service> latest) {
+    /** Reconciles the Service again immediately, or with backoff if other clients keep changing it. */
+    private void onConflict(StatusChange change, Optional<Service> latest) {
         ServiceKey service = change.service();
-        unreachable = 0;
+        unreachableCount = 0;
         failed.put(service, change);
         if (latest.isEmpty()) {
-            return; // The watch will say so too.
+            return; // The watch reports the deletion.
         }
         owner.outdated(latest.get());
         int count = failures.merge(service, 1, Integer::sum);
-        if (count <= CONFLICTS_AT_ONCE) {
-            again.add(service);
+        if (count <= MAX_IMMEDIATE_RETRIES) {
+            toReconcile.add(service);
         } else {
-            retryAfter(BACKOFF.delay(count - CONFLICTS_AT_ONCE, random.getAsDouble()), service);
+            retryAfter(BACKOFF.delay(count - MAX_IMMEDIATE_RETRIES, random.getAsDouble()), service);
         }
     }
 
-    private void refused(StatusChange change, String cause) {
+    private void onRejected(StatusChange change, String cause) {
         ServiceKey service = change.service();
-        unreachable = 0;
+        unreachableCount = 0;
         failed.put(service, change);
         int count = failures.merge(service, 1, Integer::sum);
         Duration delay = BACKOFF.delay(count, random.getAsDouble());
@@ -245,15 +247,15 @@ public final class StatusWriteQueue {
     }
 
     /** Pauses all writes, because they would fail in the same way. */
-    private void unreachable(StatusChange change, String cause) {
+    private void onUnreachable(StatusChange change, String cause) {
         failed.put(change.service(), change);
-        again.add(change.service());
+        toReconcile.add(change.service());
         if (paused) {
             return;
         }
         paused = true;
-        Duration delay = AWAY.delay(++unreachable, random.getAsDouble());
-        if (unreachable == 1) {
+        Duration delay = UNREACHABLE_BACKOFF.delay(++unreachableCount, random.getAsDouble());
+        if (unreachableCount == 1) {
             LOG.atWarn()
                     .addKeyValue("event", "writeFailed")
                     .addKeyValue("service", change.service().toString())

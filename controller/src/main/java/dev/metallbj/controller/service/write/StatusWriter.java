@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Writes one change, once, on the calling thread. Implementations report failures in the outcome and never throw. */
 public interface StatusWriter {
 
-    /** Tries once; returns after at most a few seconds. */
+    /** Makes one attempt, which takes at most a few seconds. */
     Outcome write(StatusChange change);
 
     /** The result of one attempt. */
@@ -25,7 +25,9 @@ public interface StatusWriter {
             }
         }
 
-        /** The Service has changed since it was planned: as it is now, or empty when it is gone. */
+        /**
+         * The Service changed after it was planned. {@code latest} is its current state, or empty if it was deleted.
+         */
         record Outdated(Optional<Service> latest) implements Outcome {}
 
         /** The API server rejected the write, for example with 403 or 422. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Used on the reconciler thread. Times are monotonic nanoseconds.
  */
 public final class WriteConflictDetector {
-    /** A person would not restore the same IP this often. */
+    /** The number of reverts that indicates a conflict. A person would not restore the same IP this often. */
     public static final int SIGNS = 5;
 
     public static final Duration WINDOW = Duration.ofSeconds(60);
@@ -23,7 +23,7 @@ public final class WriteConflictDetector {
     public static final Duration PAUSE = Duration.ofSeconds(30);
 
     /** An entry takes about 50 bytes. Further Services are not tracked. */
-    private static final int REMEMBERED = 10_000;
+    private static final int MAX_TRACKED_SERVICES = 10_000;
 
     /**
      * Our last write to a Service.
@@ -31,10 +31,11 @@ public final class WriteConflictDetector {
      * @param uid the hash of its UID, because a recreated Service lacks an IP without any conflict
      * @param ingress the hash of the IPs, which saves memory; a rare collision is harmless
      */
-    private record Ours(int uid, int ingress) {
+    private record LastWrite(int uid, int ingress) {
 
-        static Ours of(StatusChange change) {
-            return new Ours(change.uid().hashCode(), change.write().ingress().hashCode());
+        static LastWrite of(StatusChange change) {
+            return new LastWrite(
+                    change.uid().hashCode(), change.write().ingress().hashCode());
         }
 
         boolean isOf(StatusChange change) {
@@ -46,83 +47,85 @@ public final class WriteConflictDetector {
         }
     }
 
-    /** A Service whose addresses others have changed at least once. */
-    private static final class Contest {
+    /** The state of a Service whose IPs another client has changed at least once. */
+    private static final class Conflict {
         /** The IPs that the other controller wrote last. */
-        private List<String> theirs = List.of();
+        private List<String> otherIps = List.of();
 
-        private int signs;
-        private long firstSign;
+        private int reverts;
+        private long firstRevert;
         private long pausedUntil;
-        private boolean waits;
-        private boolean told;
+        private boolean retryScheduled;
+        private boolean reported;
     }
 
-    private final Map<ServiceKey, Ours> written = new HashMap<>();
-    private final Map<ServiceKey, Contest> contests = new HashMap<>();
+    private final Map<ServiceKey, LastWrite> written = new HashMap<>();
+    private final Map<ServiceKey, Conflict> conflicts = new HashMap<>();
 
     /** Records our write. Returns true once, when the Service is first found to be in conflict. */
     public boolean written(StatusChange change, long now) {
         ServiceKey service = change.service();
-        Ours before = written.get(service);
-        if (before != null || written.size() < REMEMBERED) {
-            written.put(service, Ours.of(change));
+        LastWrite before = written.get(service);
+        if (before != null || written.size() < MAX_TRACKED_SERVICES) {
+            written.put(service, LastWrite.of(change));
         }
         if (before == null || !before.isOf(change)) {
-            contests.remove(service);
+            conflicts.remove(service);
             return false;
         }
         if (!before.isChangedByOthers(change)) {
             return false;
         }
-        Contest contest = contests.computeIfAbsent(service, _ -> new Contest());
-        count(contest, change.before(), now);
-        if (contest.signs < SIGNS) {
+        Conflict conflict = conflicts.computeIfAbsent(service, _ -> new Conflict());
+        count(conflict, change.before(), now);
+        if (conflict.reverts < SIGNS) {
             return false;
         }
-        contest.pausedUntil = now + PAUSE.toNanos();
-        boolean first = !contest.told;
-        contest.told = true;
+        conflict.pausedUntil = now + PAUSE.toNanos();
+        boolean first = !conflict.reported;
+        conflict.reported = true;
         return first;
     }
 
-    /** A controller insists on one IP. Values that differ each time come from a person. */
-    private static void count(Contest contest, List<String> theirs, long now) {
-        if (contest.signs == 0 || !contest.theirs.equals(theirs) || now - contest.firstSign > WINDOW.toNanos()) {
-            contest.signs = 0;
-            contest.firstSign = now;
-            contest.theirs = theirs;
+    /** Counts only reverts to the same IPs. Values that differ each time come from a person, not from a controller. */
+    private static void count(Conflict conflict, List<String> otherIps, long now) {
+        if (conflict.reverts == 0
+                || !conflict.otherIps.equals(otherIps)
+                || now - conflict.firstRevert > WINDOW.toNanos()) {
+            conflict.reverts = 0;
+            conflict.firstRevert = now;
+            conflict.otherIps = otherIps;
         }
-        contest.signs++;
+        conflict.reverts++;
     }
 
     /** Returns whether the Service is paused. */
     public boolean isPaused(ServiceKey service, long now) {
-        Contest contest = contests.get(service);
-        return contest != null && contest.signs >= SIGNS && now - contest.pausedUntil < 0;
+        Conflict conflict = conflicts.get(service);
+        return conflict != null && conflict.reverts >= SIGNS && now - conflict.pausedUntil < 0;
     }
 
     /** Returns when to reconcile a Service that {@link #isPaused}; empty if that is already scheduled. */
     public Optional<Duration> comeBack(ServiceKey service, long now) {
-        Contest contest = contests.get(service);
-        if (contest == null || contest.waits) {
+        Conflict conflict = conflicts.get(service);
+        if (conflict == null || conflict.retryScheduled) {
             return Optional.empty();
         }
-        contest.waits = true;
-        return Optional.of(Duration.ofNanos(contest.pausedUntil - now));
+        conflict.retryScheduled = true;
+        return Optional.of(Duration.ofNanos(conflict.pausedUntil - now));
     }
 
-    /** That time has come. */
+    /** Records that the reconciliation scheduled through {@link #comeBack} has run. */
     public void cameBack(ServiceKey service) {
-        Contest contest = contests.get(service);
-        if (contest != null) {
-            contest.waits = false;
+        Conflict conflict = conflicts.get(service);
+        if (conflict != null) {
+            conflict.retryScheduled = false;
         }
     }
 
-    /** The Service is gone, or no longer ours. */
+    /** Forgets a Service that was deleted or is no longer managed by this controller. */
     public void forget(ServiceKey service) {
         written.remove(service);
-        contests.remove(service);
+        conflicts.remove(service);
     }
 }

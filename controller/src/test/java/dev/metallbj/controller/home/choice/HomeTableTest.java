@@ -30,8 +30,9 @@ class HomeTableTest {
     private final HomeTable table = new HomeTable();
 
     /**
-     * The table of docs/reference/performance.md: the largest share of one node with homes, and when the hash of the election decides alone. The addresses of a node that fails go by the hash
-     * in both cases; with homes they stay there.
+     * The table of docs/reference/performance.md: the largest share of one node with homes, and when the hash of the
+     * election decides alone. The addresses of a node that fails go by the hash in both cases; with homes they stay
+     * there.
      */
     @Test
     void addressesAreSpreadAsEvenlyAsCanBe() throws Exception {

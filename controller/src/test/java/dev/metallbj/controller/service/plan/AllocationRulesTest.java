@@ -67,8 +67,8 @@ class AllocationRulesTest {
     private static LabelSelector label(String value) {
         try {
             return new LabelSelector(List.of(Requirement.ofLabel("app", value)));
-        } catch (InvalidTextException wrong) {
-            throw new IllegalArgumentException(wrong);
+        } catch (InvalidTextException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 

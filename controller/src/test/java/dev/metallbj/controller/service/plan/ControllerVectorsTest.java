@@ -27,7 +27,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every step of controller.json: statuses, annotations, events, writes and counters, but for what behaviour 12 excepts. */
+/**
+ * Every step of controller.json: statuses, annotations, events, writes and counters, but for what behaviour 12 excepts.
+ */
 class ControllerVectorsTest {
     private static final SkippedRules SKIPPED = new SkippedRules("controller.json");
     private static final String LOOP =
@@ -288,7 +290,10 @@ class ControllerVectorsTest {
         }
     }
 
-    /** Leaves only the events that tell something new: those of a Service that was written, or that were not told before. */
+    /**
+     * Leaves only the events that tell something new: those of a Service that was written, or that were not told
+     * before.
+     */
     private static final class Transitions {
         private final Map<String, String> last = new HashMap<>();
 

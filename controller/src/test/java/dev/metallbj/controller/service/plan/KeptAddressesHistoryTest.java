@@ -22,8 +22,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of edits of pools, Services, families and sharing, with restarts of the controller and time that passes: no address changes that could
- * have stayed, and none is given twice. The seeds are fixed: a failure names its own.
+ * Random histories of edits of pools, Services, families and sharing, with restarts of the controller and time that
+ * passes: no address changes that could have stayed, and none is given twice. The seeds are fixed: a failure names its
+ * own.
  */
 class KeptAddressesHistoryTest {
     private static final int HISTORIES = 150;

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Services and pools of a test, planned as the loop does it, with a clock that only the test moves, and controllers that come and go. */
+/**
+ * Services and pools of a test, planned as the loop does it, with a clock that only the test moves, and controllers
+ * that come and go.
+ */
 final class PlannedCluster {
     private static final int ENDLESS = 2_000;
 

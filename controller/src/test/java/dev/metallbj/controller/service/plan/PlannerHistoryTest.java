@@ -22,8 +22,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of a crowded cluster, in which only the Services that {@link WaitingServices} names are planned again. After each step
- * a look at all Services must find nothing to do: whatever could be assigned has been, and statuses say what the allocator says.
+ * Random histories of a crowded cluster, in which only the Services that {@link WaitingServices} names are planned
+ * again. After each step a look at all Services must find nothing to do: whatever could be assigned has been, and
+ * statuses say what the allocator says.
  */
 class PlannerHistoryTest {
     private static final int HISTORIES = 60;

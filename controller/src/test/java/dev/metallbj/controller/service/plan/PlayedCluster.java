@@ -116,8 +116,8 @@ final class PlayedCluster {
     }
 
     /**
-     * Whether Services have other addresses than with the original, and that only because some have one that they had before: those themselves, and whom they
-     * are in the way of.
+     * Whether Services have other addresses than with the original, and that only because some have one that they had
+     * before: those themselves, and whom they are in the way of.
      *
      * @param theirs the state of every Service there
      */

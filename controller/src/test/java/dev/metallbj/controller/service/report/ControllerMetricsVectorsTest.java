@@ -98,7 +98,10 @@ class ControllerMetricsVectorsTest {
         }
     }
 
-    /** Services with the same to say about them: from which pool, of which families, and what those that share an address agree on. */
+    /**
+     * Services with the same to say about them: from which pool, of which families, and what those that share an
+     * address agree on.
+     */
     private void assign(MatchResult listed) {
         List<String> words = List.of(listed.group(3).split("\\W+"));
         String pool = words.stream().filter(pools::containsKey).findFirst().orElseThrow();

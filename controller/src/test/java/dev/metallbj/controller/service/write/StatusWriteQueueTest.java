@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The order of writes, and what becomes of those that fail. The API server's failures are played; the real one is in the lab's tests. */
+/**
+ * The order of writes, and what becomes of those that fail. The API server's failures are played; the real one is in
+ * the lab's tests.
+ */
 class StatusWriteQueueTest {
 
     private static final DesiredStatus GIVE =
@@ -223,7 +226,7 @@ class StatusWriteQueueTest {
         requests.add(request);
         try {
             return request.answer().take();
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Outcome.Unreachable("stopped");
         }
