@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
 import java.net.StandardProtocolFamily;
 
-/** Between endpoints and the JDK's sockets. No names are looked up. */
+/** Converts between endpoints and the JDK's socket addresses, without DNS lookups. */
 final class Addresses {
     private Addresses() {}
 

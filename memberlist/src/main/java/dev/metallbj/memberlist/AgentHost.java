@@ -4,17 +4,16 @@ import java.io.IOException;
 import java.util.random.RandomGenerator;
 
 /**
- * Gives a {@link GossipEngine} its clock, random numbers and ports, and runs its steps. {@link GossipLoop} does so
- * with a thread and sockets; the layer 2 simulator does so in virtual time.
+ * Provides a {@link GossipEngine} with a clock, random numbers and ports, and runs its steps. {@link GossipLoop} uses a
+ * thread and sockets; the layer 2 simulator uses virtual time.
  */
 interface AgentHost {
     /** The open UDP and TCP ports. */
     record Ports(PacketPort packets, StreamTable<?> streams) {}
 
-    /** Monotonic nanoseconds. Any thread. */
+    /** Returns monotonic nanoseconds. Thread-safe. */
     long nanoTime();
 
-    /** Returns a new generator. */
     RandomGenerator newRandom();
 
     /**
@@ -24,10 +23,10 @@ interface AgentHost {
      */
     Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamEvents events) throws IOException;
 
-    /** Begins to run the engine's steps. Called once. */
+    /** Starts running the engine's steps. Called once. */
     void start(GossipEngine engine);
 
-    /** Requests a step soon. Any thread. */
+    /** Requests a step as soon as possible. Thread-safe. */
     void wake();
 
     /** Waits until the engine is closed, if it was started. */

@@ -25,13 +25,13 @@ public record AgentSettings(
         boolean enableCompression,
         int handoffQueueDepth,
         Duration queueCheckInterval) {
-    /** The port of memberlist, UDP and TCP. */
+    /** The default UDP and TCP port. */
     public static final int PORT = 7946;
 
-    /** memberlist's own value of HandoffQueueDepth. */
+    /** hashicorp/memberlist's default for HandoffQueueDepth. */
     public static final int HANDOFF_QUEUE_DEPTH = 1024;
 
-    /** memberlist's own value of QueueCheckInterval. */
+    /** hashicorp/memberlist's default for QueueCheckInterval. */
     public static final Duration QUEUE_CHECK_INTERVAL = Duration.ofSeconds(30);
 
     public AgentSettings {
@@ -47,7 +47,7 @@ public record AgentSettings(
         }
     }
 
-    /** With memberlist's own values: port 7946, {@link Parameters#LAN}, no encryption. */
+    /** Returns hashicorp/memberlist's defaults: port 7946, {@link Parameters#LAN} and no encryption. */
     public static AgentSettings lan(String node, InetAddress bindAddress) {
         return new AgentSettings(
                 node,

@@ -8,75 +8,75 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Notices ports that a firewall blocks: peers that never answer by TCP, and members that never answer by UDP. For the gossip thread. */
+/**
+ * Detects ports that a firewall blocks: peers that never respond over TCP, and members that never respond over UDP.
+ * Used by the gossip thread.
+ */
 final class BlockedPortDetector {
-    /** A process that starts, or a host that boots, is given so long. */
-    private static final long TCP_PATIENCE = Duration.ofSeconds(30).toNanos();
+    /** Long enough for a process to start or a host to boot. */
+    private static final long TCP_GRACE_PERIOD = Duration.ofSeconds(30).toNanos();
 
-    /** A member that gets too little CPU also answers by TCP first, but not for so long. */
-    private static final long UDP_PATIENCE = Duration.ofSeconds(60).toNanos();
+    /** A CPU-throttled member may also respond over TCP first, but not for this long. */
+    private static final long UDP_GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
 
-    private static final int UDP_ANSWERS = 10;
+    private static final int MIN_INDIRECT_ACKS = 10;
 
-    /** A host that has died is known to be gone by then to those who keep the list of peers. */
-    private static final long GONE_PATIENCE = Duration.ofSeconds(90).toNanos();
+    /** Long enough for the source of the peer list to notice that a host has failed. */
+    private static final long MISSING_PEER_GRACE_PERIOD = Duration.ofSeconds(90).toNanos();
 
-    /** Two failures with a live member that are further apart may have nothing to do with each other. */
-    private static final long TOGETHER = Duration.ofMinutes(10).toNanos();
+    /** Two failures of a live member that are further apart than this may be unrelated. */
+    private static final long MAX_FAILURE_GAP = Duration.ofMinutes(10).toNanos();
 
     private final ProblemLog problems;
     private final Map<Endpoint, Long> silentSince = new HashMap<>();
-    private final Map<String, Detours> detours = new HashMap<>();
+    private final Map<String, IndirectAcks> indirectAcks = new HashMap<>();
 
-    /** Answers in a row that did not come straight by UDP. */
-    private record Detours(long since, int answers) {}
+    /** Counts consecutive acks that arrived over TCP or through another member. */
+    private record IndirectAcks(long since, int count) {}
 
     BlockedPortDetector(ProblemLog problems) {
         this.problems = problems;
     }
 
-    /** Only these are looked at. */
+    /** Sets the peers to monitor, and forgets all others. */
     void peersAre(Map<String, Endpoint> peers) {
         silentSince.keySet().retainAll(Set.copyOf(peers.values()));
-        detours.keySet().retainAll(peers.keySet());
+        indirectAcks.keySet().retainAll(peers.keySet());
         problems.onlyAbout(Problem.UDP_BLOCKED, peers.keySet());
         problems.onlyAbout(Problem.TCP_BLOCKED, peers.keySet());
     }
 
-    /** A listed peer is a member from now on. */
+    /** Records that a listed peer has become a member. */
     void joined(Endpoint peer) {
         silentSince.remove(peer);
     }
 
-    /** An exchange with a peer has succeeded. */
+    /** Records a successful push/pull sync. */
     void reached(String node, Endpoint peer) {
         silentSince.remove(peer);
         problems.over(Problem.TCP_BLOCKED, node);
         problems.over(Problem.PEER_SILENT, node);
     }
 
-    /** How well this member knows another one. */
+    /** What this member knows about a peer. */
     enum Acquaintance {
-        /** It was never met. */
+        /** The peer has never been a member. */
         NONE,
-        /** It was, and is gone, although it ought to be there. */
+        /** The peer is no longer a member, although it should be running. */
         MISSED,
-        /** It is a live member. */
+        /** The peer is a live member. */
         LIVE
     }
 
-    /**
-     * An exchange with a listed peer came to nothing.
-     *
-     * @param node its name
-     */
+    /** Records a failed push/pull sync with a listed peer. */
     void failed(String node, Endpoint peer, Acquaintance known, Failure failure, long now) {
         Long since = silentSince.putIfAbsent(peer, now);
-        if (since == null || now - since < (known == Acquaintance.MISSED ? GONE_PATIENCE : TCP_PATIENCE)) {
+        if (since == null
+                || now - since < (known == Acquaintance.MISSED ? MISSING_PEER_GRACE_PERIOD : TCP_GRACE_PERIOD)) {
             return;
         }
         if (known == Acquaintance.LIVE) {
-            if (now - since >= TOGETHER) {
+            if (now - since >= MAX_FAILURE_GAP) {
                 silentSince.put(peer, now);
                 return;
             }
@@ -102,10 +102,10 @@ final class BlockedPortDetector {
                         + " s: TCP "
                         + peer
                         + " "
-                        + what(failure));
+                        + describe(failure));
     }
 
-    private static String what(Failure failure) {
+    private static String describe(Failure failure) {
         return switch (failure) {
             case REFUSED ->
                 "refuses connections; if the member is running, a firewall rejects them or the member"
@@ -119,17 +119,17 @@ final class BlockedPortDetector {
         };
     }
 
-    /** A member has answered a probe. */
+    /** Records that a member acked a probe. */
     void answered(String node, Endpoint peer, Way way, long now) {
         if (way == Way.DIRECT) {
-            detours.remove(node);
+            indirectAcks.remove(node);
             problems.over(Problem.UDP_BLOCKED, node);
             return;
         }
-        Detours before = detours.getOrDefault(node, new Detours(now, 0));
-        Detours after = new Detours(before.since, before.answers + 1);
-        detours.put(node, after);
-        if (after.answers >= UDP_ANSWERS && now - after.since >= UDP_PATIENCE) {
+        IndirectAcks before = indirectAcks.getOrDefault(node, new IndirectAcks(now, 0));
+        IndirectAcks after = new IndirectAcks(before.since, before.count + 1);
+        indirectAcks.put(node, after);
+        if (after.count >= MIN_INDIRECT_ACKS && now - after.since >= UDP_GRACE_PERIOD) {
             problems.report(
                     Problem.UDP_BLOCKED,
                     node,

@@ -7,55 +7,55 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Whether what is published can be from before a stop of this process: an exchange with a member that was
- * live before must have succeeded since, or none of those asked has answered in time. Knows no sockets and no clock. For the gossip thread.
+ * Tracks whether the published view may predate a pause of this process. The view is confirmed when a push/pull sync
+ * with a previously live member succeeds, or when none responds in time. Does no I/O. Used by the gossip thread.
  */
 final class Confirmation {
-    private static final long PATIENCE = Duration.ofMillis(300).toNanos();
+    private static final long TIMEOUT = Duration.ofMillis(300).toNanos();
 
-    private final Set<Endpoint> asked = new HashSet<>();
-    private long askedAt;
+    private final Set<Endpoint> pending = new HashSet<>();
+    private long requestedAt;
     private long deadline = Long.MAX_VALUE;
     private long confirmedAt;
 
-    /** What is published was true at that time. At the start nothing is from before. */
+    /** Returns when the view was last confirmed. Initially 0, because nothing predates the start. */
     long confirmedAt() {
         return confirmedAt;
     }
 
-    /** Whether that is known already, or asked for. */
+    /** Returns whether a confirmation since the given time has completed or is in progress. */
     boolean covers(long since) {
-        return confirmedAt >= since || deadline != Long.MAX_VALUE && askedAt >= since;
+        return confirmedAt >= since || deadline != Long.MAX_VALUE && requestedAt >= since;
     }
 
     /**
-     * Begins to ask.
+     * Starts a confirmation.
      *
-     * @param members some that were live before; exchanges with them begin now
+     * @param members the previously live members with which the caller starts push/pull syncs
      */
     void begin(Collection<Endpoint> members, long now) {
-        asked.clear();
-        asked.addAll(members);
-        askedAt = now;
-        deadline = now + PATIENCE;
-        concludeIfNobodyIsLeft(now);
+        pending.clear();
+        pending.addAll(members);
+        requestedAt = now;
+        deadline = now + TIMEOUT;
+        completeIfNonePending(now);
     }
 
-    /** An exchange with this endpoint has succeeded, or come to nothing. */
+    /** Records the result of a push/pull sync. */
     void heard(Endpoint member, boolean success, long startedAt, long now) {
-        if (deadline == Long.MAX_VALUE || startedAt < askedAt || !asked.remove(member)) {
+        if (deadline == Long.MAX_VALUE || startedAt < requestedAt || !pending.remove(member)) {
             return;
         }
         if (success) {
-            conclude(now);
+            complete(now);
         } else {
-            concludeIfNobodyIsLeft(now);
+            completeIfNonePending(now);
         }
     }
 
     void expire(long now) {
         if (now >= deadline) {
-            conclude(now);
+            complete(now);
         }
     }
 
@@ -63,14 +63,14 @@ final class Confirmation {
         return deadline;
     }
 
-    private void concludeIfNobodyIsLeft(long now) {
-        if (asked.isEmpty()) {
-            conclude(now);
+    private void completeIfNonePending(long now) {
+        if (pending.isEmpty()) {
+            complete(now);
         }
     }
 
-    private void conclude(long now) {
-        asked.clear();
+    private void complete(long now) {
+        pending.clear();
         deadline = Long.MAX_VALUE;
         confirmedAt = now;
     }

@@ -13,20 +13,20 @@ import java.nio.channels.Selector;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.List;
 
-/** The UDP socket. For the gossip thread. */
+/** Implements {@link PacketPort} with a UDP socket. Used by the gossip thread. */
 final class DatagramPort implements PacketPort {
-    private static final int LARGEST_PACKET = 65_535;
-    private static final int RECEIVE_BUFFER = 1 << 20;
+    private static final int MAX_PACKET_BYTES = 65_535;
+    private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
 
     private final DatagramChannel channel;
     private final SelectionKey key;
     private final DatagramEncoder encoder;
     private final Nonces nonces;
     private final Meter meter;
-    private final byte[] bytes = new byte[LARGEST_PACKET];
+    private final byte[] bytes = new byte[MAX_PACKET_BYTES];
 
-    /** Outside of the heap, or the JDK would copy through such a buffer of its own. Holds one packet that comes or goes. */
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(LARGEST_PACKET);
+    /** Holds one inbound or outbound packet. Direct, or the JDK would copy through a direct buffer of its own. */
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_PACKET_BYTES);
 
     private DatagramPort(
             DatagramChannel channel, SelectionKey key, DatagramEncoder encoder, Nonces nonces, Meter meter) {
@@ -42,8 +42,8 @@ final class DatagramPort implements PacketPort {
         DatagramChannel channel = DatagramChannel.open(Addresses.family(settings.bindAddress()));
         try {
             channel.bind(Addresses.socketAddress(settings.endpoint()));
-            // The kernel gives what it allows. A process that was stopped finds in there what it missed.
-            channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER);
+            // A large buffer keeps the packets that arrive during a pause. The kernel may cap the size.
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
             channel.configureBlocking(false);
             SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
             DatagramEncoder encoder = new DatagramEncoder(settings.encryption(), settings.enableCompression());
@@ -97,8 +97,7 @@ final class DatagramPort implements PacketPort {
                 return;
             }
         } catch (IOException | UnsupportedAddressTypeException e) {
-            // Counted below: no route, no such address of ours any more, or a peer that names an address of the other
-            // family.
+            // Counted below. There is no route, the local address is gone, or the peer has the other IP family.
         }
         meter.dropped(Drop.SEND_FAILED, 1);
     }

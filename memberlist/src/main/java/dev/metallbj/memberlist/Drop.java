@@ -1,21 +1,21 @@
 package dev.metallbj.memberlist;
 
-/** Why something was given up that no decoder has seen, or that was understood. */
+/** The reasons for dropping a packet, stream or update, other than decoding errors. */
 public enum Drop {
-    /** More news waits than HandoffQueueDepth. */
+    /** More than HandoffQueueDepth updates were queued. */
     HANDOFF_QUEUE_FULL,
-    /** One stream too many; the oldest went. */
+    /** There were too many streams. The oldest inbound one was closed, or a TCP ping was skipped. */
     TOO_MANY_STREAMS,
-    /** The streams hold too much; the largest went. */
+    /** The streams buffered too many bytes, so the largest was closed. */
     STREAM_BYTES,
-    /** A stream was not done in its time. */
+    /** An inbound stream timed out. */
     STREAM_TIMEOUT,
-    /** A message that is none to begin a stream with, or no answer to what was asked. */
+    /** A message was not a valid request, or did not match the request. Currently never reported. */
     UNEXPECTED_MESSAGE,
-    /** News of members that are not listed, and there is no room for more of them. */
+    /** An update was about an unknown member, and the limit for such members was reached. */
     TOO_MANY_NODES,
-    /** The kernel did not take a packet. */
+    /** The kernel did not accept a packet. */
     SEND_FAILED,
-    /** A defect of ours. */
+    /** An unexpected exception occurred, which indicates a bug in this library. */
     INTERNAL_ERROR
 }

@@ -7,23 +7,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Exchanges to begin, a few at a time: a node that joins a large group would otherwise read everybody's whole list at once, and the addresses of
- * many dead nodes would leave no room for the living. In the order in which they were asked for, so everybody's turn comes. For the gossip
- * thread.
+ * Starts push/pull syncs a few at a time, in FIFO order so that none starves. Otherwise a node that joins a large group
+ * would receive every member's full state at once, and connections to many dead nodes would crowd out the live ones.
+ * Used by the gossip thread.
  */
 final class ExchangeQueue {
-    private static final int AT_ONCE = 8;
-    private static final long PAUSE = Duration.ofMillis(10).toNanos();
+    private static final int BATCH_SIZE = 8;
+    private static final long BATCH_INTERVAL = Duration.ofMillis(10).toNanos();
 
     private final Map<Endpoint, Boolean> waiting = new LinkedHashMap<>();
     private long nextAt;
 
-    /** Begins an exchange; returns false when it is not needed any more. */
-    interface Dialler {
+    /** Starts a sync, or returns false if it is no longer needed. */
+    interface Dialer {
         boolean begin(Endpoint to, boolean join);
     }
 
-    /** An exchange that waits already is not asked for twice. */
+    /** Queues a sync, unless one with this endpoint is already queued. */
     void add(Endpoint to, boolean join) {
         waiting.putIfAbsent(to, join);
     }
@@ -36,20 +36,20 @@ final class ExchangeQueue {
         return waiting.isEmpty() ? Long.MAX_VALUE : nextAt;
     }
 
-    /** @param room how many exchanges may be begun */
-    void run(int room, Dialler dialler, long now) {
+    /** Starts the next batch of at most {@code room} syncs, if it is due. */
+    void run(int room, Dialer dialer, long now) {
         if (now < nextAt || waiting.isEmpty()) {
             return;
         }
-        int left = Math.min(room, AT_ONCE);
+        int left = Math.min(room, BATCH_SIZE);
         Iterator<Map.Entry<Endpoint, Boolean>> next = waiting.entrySet().iterator();
         while (left > 0 && next.hasNext()) {
-            Map.Entry<Endpoint, Boolean> one = next.next();
+            Map.Entry<Endpoint, Boolean> entry = next.next();
             next.remove();
-            if (dialler.begin(one.getKey(), one.getValue())) {
+            if (dialer.begin(entry.getKey(), entry.getValue())) {
                 left--;
             }
         }
-        nextAt = now + PAUSE;
+        nextAt = now + BATCH_INTERVAL;
     }
 }

@@ -19,26 +19,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the agent one step at a time, without sockets, threads or a clock of its own. The {@link AgentHost} calls
- * {@link #prepare}, waits, passes on what has arrived, and calls {@link #step}. A step handles the received updates,
- * takes the requests, fires the timers and publishes what changed, in this order. An exception in any of these is
- * logged, and the agent continues. For the gossip thread, unless a method states otherwise.
+ * {@link #prepare}, waits, delivers the input, and calls {@link #step}. A step handles the received updates, takes the
+ * requests, fires the timers and publishes what changed, in this order. An exception in any of these is logged, and the
+ * agent continues. Used by the gossip thread, unless a method states otherwise.
  */
 final class GossipEngine {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** The loop turns at least this often, so that one can see that it does. */
-    private static final long HEARTBEAT = Duration.ofSeconds(5).toNanos();
+    /** The loop runs at least this often, so that a liveness check can observe it. */
+    private static final long HEARTBEAT_INTERVAL = Duration.ofSeconds(5).toNanos();
 
-    /** A timer with a defect must not eat the CPU. */
-    private static final long AFTER_DEFECT = Duration.ofMillis(100).toNanos();
+    /** Keeps a timer that throws from causing a busy loop. */
+    private static final long ERROR_BACKOFF = Duration.ofMillis(100).toNanos();
 
-    /** Of dead peers, some are forgotten after an hour. */
-    private static final long FORGET_EVERY = Duration.ofMinutes(1).toNanos();
+    /** How often to remove the peers that have been dead for an hour. */
+    private static final long CLEANUP_INTERVAL = Duration.ofMinutes(1).toNanos();
 
-    private static final long FIRST_BIND_RETRY = Duration.ofMillis(200).toNanos();
-    private static final int BIND_DOUBLINGS = 4;
+    private static final long INITIAL_BIND_BACKOFF = Duration.ofMillis(200).toNanos();
+    private static final int MAX_BIND_BACKOFF_DOUBLINGS = 4;
 
     private final AgentSettings settings;
     private final Delegate delegate;
@@ -46,15 +46,15 @@ final class GossipEngine {
     private final Requests requests;
     private final AgentHost host;
     private final LoopClock clock;
-    private final JoinTracker startRule = new JoinTracker();
+    private final JoinTracker joinTracker = new JoinTracker();
     private final Confirmation confirmation = new Confirmation();
-    private final ReceptionTracker arrival = new ReceptionTracker();
+    private final ReceptionTracker receptionTracker = new ReceptionTracker();
     private final Roster roster;
     private final Predicate<String> isLive;
     private final ProblemLog problems;
-    private final CountDownLatch quiet = new CountDownLatch(1);
+    private final CountDownLatch leaveComplete = new CountDownLatch(1);
 
-    // Made once: at rest, making them in each turn would be a good part of what it costs.
+    // Created once, because allocating them in each iteration would be a large part of the idle CPU cost.
     private final Runnable requestTaker = this::takeRequests;
     private final Runnable publisher = this::publish;
 
@@ -69,9 +69,9 @@ final class GossipEngine {
     private long notBefore;
     private long due;
     private long seenRevision = -1;
-    private long nextForget = FORGET_EVERY;
-    /** Of what {@link #view} says of the arrival. */
-    private long arrivalRevision;
+    private long nextCleanupAt = CLEANUP_INTERVAL;
+    /** The revision of the {@link Reception} in {@link #view}. */
+    private long receptionRevision;
 
     private volatile View view;
     private volatile long dueAt = NEVER;
@@ -89,7 +89,7 @@ final class GossipEngine {
         this.view = view(Map.of());
     }
 
-    /** The newest snapshot. Any thread. */
+    /** Returns the latest snapshot. Thread-safe. */
     View view() {
         return view;
     }
@@ -100,7 +100,7 @@ final class GossipEngine {
     }
 
     boolean awaitQuiet(long millis) throws InterruptedException {
-        return quiet.await(millis, TimeUnit.MILLISECONDS);
+        return leaveComplete.await(millis, TimeUnit.MILLISECONDS);
     }
 
     boolean isClosed() {
@@ -110,8 +110,8 @@ final class GossipEngine {
     /** Closes the ports. No step follows. */
     void close() {
         dueAt = NEVER;
-        guarded(this::closePort);
-        quiet.countDown();
+        runGuarded(this::closePort);
+        leaveComplete.countDown();
     }
 
     /** Returns how long the host may wait for input before the next step, in nanoseconds; zero or less for no wait. */
@@ -123,34 +123,36 @@ final class GossipEngine {
             backOff(e);
         }
         due = nextWork();
-        dueAt = due == NEVER || due == nextForget ? NEVER : clock.toNanoTime(due);
+        dueAt = due == NEVER || due == nextCleanupAt ? NEVER : clock.toNanoTime(due);
         return Math.min(due - clock.now(), heartbeat());
     }
 
-    /** Nanoseconds since the step that was prepared became due; negative before that. */
+    /** Returns the nanoseconds since the prepared step became due; negative before that. */
     long lateness() {
         return clock.now() - due;
     }
 
     /** Reads the packets that have arrived. */
     void readPackets() {
-        OpenMembership present = membership;
-        if (present != null) {
+        OpenMembership current = membership;
+        if (current != null) {
             try {
-                present.receive(Bounds.READING);
+                current.receive(Bounds.READING);
             } catch (RuntimeException e) {
-                defect(e);
+                logError(e);
             }
         }
     }
 
     /** Runs the host's work on one stream. */
     void advanceStream(Runnable work) {
-        guarded(() -> {
+        runGuarded(() -> {
             work.run();
-            delegate.turned(); // within a CPU quota several exchanges in a row would look like a stop
-            // One stream may bring a whole group, so a ping that arrived meanwhile must not wait for the next stream.
-            ifOpen(present -> present.receive(Bounds.READING_BETWEEN));
+            delegate
+                    .turned(); // One stream may carry the state of a whole group. Under a CPU quota, several in a row
+                               // would look like a pause, so a ping that arrived meanwhile must not wait for the next
+                               // stream.
+            ifOpen(current -> current.receive(Bounds.READING_BETWEEN));
         });
     }
 
@@ -161,66 +163,69 @@ final class GossipEngine {
      */
     void step(boolean anyReady) {
         try {
-            turn(anyReady);
+            runIteration(anyReady);
         } catch (RuntimeException e) {
             backOff(e);
         }
     }
 
     private void backOff(RuntimeException e) {
-        defect(e);
-        notBefore = clock.now() + AFTER_DEFECT;
+        logError(e);
+        notBefore = clock.now() + ERROR_BACKOFF;
     }
 
-    private void turn(boolean anyReady) {
+    private void runIteration(boolean anyReady) {
         delegate.turned();
         boolean anyRequest = requests.takeAny();
         if (!anyReady && !anyRequest && clock.now() < due) {
-            return; // woken only to show that it runs
+            return; // woken only for the liveness callback
         }
-        OpenMembership present = membership;
-        if (present != null && present.hasNews()) {
-            guarded(present::handOff);
+        OpenMembership current = membership;
+        if (current != null && current.hasNews()) {
+            runGuarded(current::handOff);
         }
         if (anyRequest) {
-            guarded(requestTaker);
+            runGuarded(requestTaker);
         }
         long now = clock.now();
         if (now >= due || nextWork() <= now) {
             fireTimers(Math.min(due, now), now);
         }
-        guarded(publisher);
+        runGuarded(publisher);
     }
 
     private long nextWork() {
-        long at = Math.min(nextForget, confirmation.wakeAt());
-        OpenMembership present = membership;
-        if (present != null) {
-            at = Math.min(at, Math.min(present.wakeAt(), startRule.wakeAt()));
+        long at = Math.min(nextCleanupAt, confirmation.wakeAt());
+        OpenMembership current = membership;
+        if (current != null) {
+            at = Math.min(at, Math.min(current.wakeAt(), joinTracker.wakeAt()));
         } else if (requests.isOpen() && !requests.isLeaving()) {
             at = Math.min(at, bindAt);
         }
         return Math.max(at, notBefore);
     }
 
-    /** While others may call this member dead, it turns so often that a pause of that length cannot be taken for a quiet time. */
+    /**
+     * Returns the longest wait. While peers could declare this member dead, it is short enough to distinguish such a
+     * pause from an idle period.
+     */
     private long heartbeat() {
-        return roster.anyLive() ? Math.min(HEARTBEAT, view.shortestDetection() / 2) : HEARTBEAT;
+        return roster.anyLive() ? Math.min(HEARTBEAT_INTERVAL, view.shortestDetection() / 2) : HEARTBEAT_INTERVAL;
     }
 
     private void fireTimers(long dueSince, long now) {
         try {
-            timers(dueSince, now);
+            runDueTimers(dueSince, now);
         } catch (RuntimeException e) {
             backOff(e);
         }
     }
 
-    private void timers(long dueSince, long now) {
+    private void runDueTimers(long dueSince, long now) {
         confirmation.expire(now);
-        OpenMembership present = membership;
-        if (present != null) {
-            present.timers(dueSince, now);
+        OpenMembership current = membership;
+        if (current != null) {
+            current.timers(dueSince, now);
         } else if (requests.isOpen() && !requests.isLeaving() && now >= bindAt) {
             openPort(now);
         }
@@ -230,7 +235,15 @@ final class GossipEngine {
         try {
             OpenMembership opened = new OpenMembership(
                     new OpenMembership.Surroundings(
-                            settings, clock, delegate, meter, problems, startRule, confirmation, arrival, roster),
+                            settings,
+                            clock,
+                            delegate,
+                            meter,
+                            problems,
+                            joinTracker,
+                            confirmation,
+                            receptionTracker,
+                            roster),
                     meta,
                     host);
             membership = opened;
@@ -241,17 +254,17 @@ final class GossipEngine {
                 opened.peersAre(peers);
             }
         } catch (IOException e) {
-            bindAt = now + bindRetry();
-            problems.report(Problem.BIND_FAILED, settings.endpoint(), now, () -> bindProblem(e));
+            bindAt = now + nextBindBackoff();
+            problems.report(Problem.BIND_FAILED, settings.endpoint(), now, () -> describeBindFailure(e));
         }
     }
 
-    private long bindRetry() {
-        long full = FIRST_BIND_RETRY << Math.min(bindFailures++, BIND_DOUBLINGS);
+    private long nextBindBackoff() {
+        long full = INITIAL_BIND_BACKOFF << Math.min(bindFailures++, MAX_BIND_BACKOFF_DOUBLINGS);
         return full - host.newRandom().nextLong(full / 2);
     }
 
-    private String bindProblem(IOException e) {
+    private String describeBindFailure(IOException e) {
         return "cannot open the memberlist port, UDP and TCP "
                 + settings.endpoint()
                 + ": "
@@ -262,13 +275,13 @@ final class GossipEngine {
     private void takeRequests() {
         requests.takeMeta().ifPresent(newMeta -> {
             meta = newMeta;
-            ifOpen(present -> present.describe(newMeta));
+            ifOpen(current -> current.describe(newMeta));
         });
         requests.takeSuccessions().ifPresent(nodes -> {
             successions = nodes;
-            ifOpen(present -> present.successionsAre(nodes));
+            ifOpen(current -> current.successionsAre(nodes));
         });
-        requests.takeMessages().forEach(message -> ifOpen(present -> present.step(message)));
+        requests.takeMessages().forEach(message -> ifOpen(current -> current.step(message)));
         if (requests.takeNodesChanged()) {
             readNodes();
         }
@@ -276,8 +289,8 @@ final class GossipEngine {
             readPeers();
         }
         if (requests.isRejoining()) {
-            startRule.restart(clock.now());
-            arrival.begin();
+            joinTracker.restart(clock.now());
+            receptionTracker.begin();
             ifOpen(OpenMembership::startOver);
             publish();
             requests.rejoined();
@@ -292,7 +305,7 @@ final class GossipEngine {
         if (confirmation.covers(since)) {
             return;
         }
-        arrival.begin();
+        receptionTracker.begin();
         if (membership == null) {
             confirmation.begin(Set.of(), clock.now());
         }
@@ -304,17 +317,17 @@ final class GossipEngine {
     }
 
     private void ifOpen(Action action) {
-        OpenMembership present = membership;
-        if (present != null) {
-            action.of(present);
+        OpenMembership current = membership;
+        if (current != null) {
+            action.of(current);
         }
     }
 
     private void readNodes() {
-        Set<String> present = Set.copyOf(delegate.nodes());
-        if (!present.equals(nodes)) {
-            nodes = present;
-            ifOpen(open -> open.nodesAre(present));
+        Set<String> current = Set.copyOf(delegate.nodes());
+        if (!current.equals(nodes)) {
+            nodes = current;
+            ifOpen(open -> open.nodesAre(current));
         }
     }
 
@@ -328,52 +341,52 @@ final class GossipEngine {
         });
         peers = listed;
         peersKnown = true;
-        startRule.peersAre(others, clock.now());
-        ifOpen(present -> present.peersAre(listed));
+        joinTracker.peersAre(others, clock.now());
+        ifOpen(current -> current.peersAre(listed));
     }
 
     private void publish() {
         long now = clock.now();
         boolean peersChanged = updateRoster(now);
-        boolean phaseChanged = (requests.isOpen() || startRule.phase() != View.Phase.STARTING)
-                && startRule.update(now, isLive, roster.anyLive());
+        boolean phaseChanged = (requests.isOpen() || joinTracker.phase() != View.Phase.STARTING)
+                && joinTracker.update(now, isLive, roster.anyLive());
         View before = view;
-        boolean phasePublished = before.phase() == startRule.phase()
-                && before.since() == clock.toNanoTime(startRule.since())
+        boolean phasePublished = before.phase() == joinTracker.phase()
+                && before.since() == clock.toNanoTime(joinTracker.since())
                 && before.confirmedAt() == clock.toNanoTime(confirmation.confirmedAt());
         if (!roster.anyAlive()) {
-            arrival.alone(now);
+            receptionTracker.alone(now);
         }
-        boolean receptionPublished = arrival.revision() == arrivalRevision;
+        boolean receptionPublished = receptionTracker.revision() == receptionRevision;
         if (phaseChanged || !phasePublished || !receptionPublished || peersChanged) {
-            arrivalRevision = arrival.revision();
+            receptionRevision = receptionTracker.revision();
             view = view(peersChanged ? roster.peers() : before.peers());
             delegate.changed();
         }
-        OpenMembership present = membership;
-        if (requests.isLeaving() && (present == null || present.hasLeft())) {
-            quiet.countDown();
+        OpenMembership current = membership;
+        if (requests.isLeaving() && (current == null || current.hasLeft())) {
+            leaveComplete.countDown();
         }
     }
 
     private boolean updateRoster(long now) {
-        OpenMembership present = membership;
-        boolean forget = now >= nextForget;
-        if (present == null || !forget && present.state().revision() == seenRevision) {
-            nextForget = forget ? now + FORGET_EVERY : nextForget;
+        OpenMembership current = membership;
+        boolean forget = now >= nextCleanupAt;
+        if (current == null || !forget && current.state().revision() == seenRevision) {
+            nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
             return false;
         }
-        nextForget = forget ? now + FORGET_EVERY : nextForget;
-        seenRevision = present.state().revision();
-        roster.update(present.state().members(), now);
+        nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
+        seenRevision = current.state().revision();
+        roster.update(current.state().members(), now);
         meter.members(roster.counts());
         return !Roster.sayTheSame(roster.peers(), view.peers());
     }
 
     private View view(Map<String, Member> known) {
         return new View(
-                startRule.phase(),
-                clock.toNanoTime(startRule.since()),
+                joinTracker.phase(),
+                clock.toNanoTime(joinTracker.since()),
                 known,
                 clock.toNanoTime(confirmation.confirmedAt()),
                 settings.parameters().shortestDetection(Math.max(1, roster.known())),
@@ -381,34 +394,34 @@ final class GossipEngine {
     }
 
     private Reception reception() {
-        Reception last = arrival.reception();
+        Reception last = receptionTracker.reception();
         return last.equals(Reception.NONE)
                 ? last
                 : new Reception(clock.toNanoTime(last.at()), last.wasLive(), last.meta());
     }
 
     private void closePort() {
-        OpenMembership present = membership;
+        OpenMembership current = membership;
         membership = null;
-        if (present != null) {
+        if (current != null) {
             try {
-                present.close();
+                current.close();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
     }
 
-    private void guarded(Runnable part) {
+    private void runGuarded(Runnable part) {
         try {
             part.run();
-        } catch (RuntimeException defect) {
-            defect(defect);
+        } catch (RuntimeException e) {
+            logError(e);
         }
     }
 
-    private void defect(RuntimeException defect) {
+    private void logError(RuntimeException e) {
         meter.dropped(Drop.INTERNAL_ERROR, 1);
-        LOG.atError().setCause(defect).log("unexpected error in the memberlist loop; continuing");
+        LOG.atError().setCause(e).log("unexpected error in the memberlist loop; continuing");
     }
 }

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gossip thread: waits for sockets, requests and timers, and runs the steps of a {@link GossipEngine}. */
+/** Runs the gossip thread, which waits for sockets, requests and timers, and steps a {@link GossipEngine}. */
 final class GossipLoop implements AgentHost {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
-    /** When it wakes up so late, packets have come since it looked at the sockets last. */
-    private static final long LATE = Duration.ofMillis(2).toNanos();
+    /** If the thread wakes later than this, it polls the sockets again for packets that arrived meanwhile. */
+    private static final long LATE_WAKEUP_THRESHOLD = Duration.ofMillis(2).toNanos();
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -31,7 +31,7 @@ final class GossipLoop implements AgentHost {
         try {
             this.selector = Selector.open();
         } catch (IOException e) {
-            throw new UncheckedIOException("no selector", e);
+            throw new UncheckedIOException("cannot open an I/O selector", e);
         }
     }
 
@@ -83,7 +83,7 @@ final class GossipLoop implements AgentHost {
     }
 
     private void run(GossipEngine engine) {
-        Consumer<SelectionKey> reader = key -> ready(engine, key);
+        Consumer<SelectionKey> reader = key -> dispatch(engine, key);
         try (selector) {
             try {
                 while (!engine.isClosed()) {
@@ -101,16 +101,16 @@ final class GossipLoop implements AgentHost {
     private boolean select(GossipEngine engine, Consumer<SelectionKey> reader) throws IOException {
         long wait = engine.prepare();
         int ready = wait > 0
-                // Rounded up: woken too early, the loop would only turn once more.
+                // Rounded up, because waking early would only cost another iteration.
                 ? selector.select(reader, (wait + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI)
                 : selector.selectNow(reader);
-        if (engine.lateness() > LATE) {
+        if (engine.lateness() > LATE_WAKEUP_THRESHOLD) {
             ready += selector.selectNow(reader);
         }
         return ready > 0;
     }
 
-    private void ready(GossipEngine engine, SelectionKey key) {
+    private void dispatch(GossipEngine engine, SelectionKey key) {
         Streams open = streams;
         if (udp != null && udp.owns(key)) {
             engine.readPackets();

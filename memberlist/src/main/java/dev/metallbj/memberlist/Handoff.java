@@ -6,35 +6,37 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * News that was read and waits until all packets are: the newest is looked at first, and what says that a node lives before all else, so
- * that a member that has already contradicted is not declared dead by older news.
+ * Queues received updates until all packets have been read. Alive messages are processed first, and each kind newest
+ * first, so that a stale update cannot declare a member dead that has already refuted it.
  */
 final class Handoff {
     private final int depth;
-    private final ArrayDeque<Input.Received> lives = new ArrayDeque<>();
-    private final ArrayDeque<Input.Received> others = new ArrayDeque<>();
+    private final ArrayDeque<Input.Received> aliveUpdates = new ArrayDeque<>();
+    private final ArrayDeque<Input.Received> otherUpdates = new ArrayDeque<>();
 
-    /** @param depth of each of the two queues */
+    /**
+     * @param depth the capacity of each of the two queues
+     */
     Handoff(int depth) {
         this.depth = depth;
     }
 
-    /** Returns false when too much waits already. */
-    boolean add(Input.Received news) {
-        ArrayDeque<Input.Received> queue = news.message() instanceof Message.Alive ? lives : others;
+    /** Queues an update, or returns false if the queue is full. */
+    boolean add(Input.Received update) {
+        ArrayDeque<Input.Received> queue = update.message() instanceof Message.Alive ? aliveUpdates : otherUpdates;
         if (queue.size() >= depth) {
             return false;
         }
-        queue.addLast(news);
+        queue.addLast(update);
         return true;
     }
 
     boolean isEmpty() {
-        return lives.isEmpty() && others.isEmpty();
+        return aliveUpdates.isEmpty() && otherUpdates.isEmpty();
     }
 
     Input.@Nullable Received takeNewest() {
-        Input.Received news = lives.pollLast();
-        return news == null ? others.pollLast() : news;
+        Input.Received update = aliveUpdates.pollLast();
+        return update == null ? otherUpdates.pollLast() : update;
     }
 }

@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Whether this member has met others: an exchange with a peer has succeeded. It counts as alone when every peer, asked again and again, has refused or stayed
- * silent for two seconds. Knows no sockets and no clock. For the gossip thread.
+ * Tracks this member's progress in joining. It has joined when a push/pull sync with a peer has succeeded. It is alone
+ * when repeated attempts to contact every peer have failed for two seconds. Does no I/O. Used by the gossip thread.
  */
 final class JoinTracker {
-    private static final long ASK_EVERY = Duration.ofMillis(200).toNanos();
-    private static final long SILENT_FOR = Duration.ofSeconds(2).toNanos();
+    private static final long RETRY_INTERVAL = Duration.ofMillis(200).toNanos();
+    private static final long JOIN_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
-    /** After the first success the other exchanges under way get so long: what they say may correct what is known from before. */
-    private static final long SETTLE = Duration.ofMillis(300).toNanos();
+    /** How long to wait for the other syncs after the first success, because they may correct stale state. */
+    private static final long SETTLE_TIME = Duration.ofMillis(300).toNanos();
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -28,131 +28,127 @@ final class JoinTracker {
     private long since;
     private boolean peersKnown;
     private Map<String, Endpoint> peers = Map.of();
-    private final Map<String, Long> firstAsked = new HashMap<>();
-    /** Those with which an exchange was made since the start, or came to nothing. */
-    private final Set<Endpoint> done = new HashSet<>();
+    private final Map<String, Long> firstAttemptAt = new HashMap<>();
+    /** The peers with which a sync has succeeded or failed in this phase. */
+    private final Set<Endpoint> finishedPeers = new HashSet<>();
 
-    private long metAt = NEVER;
-    private long nextAsk;
+    private long firstSyncAt = NEVER;
+    private long nextAttemptAt;
 
     Phase phase() {
         return phase;
     }
 
-    /** When {@link #phase} became what it is. */
+    /** Returns when {@link #phase} last changed. */
     long since() {
         return since;
     }
 
-    /** From the beginning. */
     void restart(long now) {
-        become(Phase.STARTING, now);
-        firstAsked.clear();
-        nextAsk = now;
+        enterPhase(Phase.STARTING, now);
+        firstAttemptAt.clear();
+        nextAttemptAt = now;
     }
 
-    /**
-     * The listed peers, by name.
-     *
-     * @param addresses where they listen
-     */
+    /** Sets the endpoints of the listed peers, by name. */
     void peersAre(Map<String, Endpoint> addresses, long now) {
         peersKnown = true;
         peers = addresses;
-        firstAsked.keySet().retainAll(addresses.keySet());
-        nextAsk = now;
+        firstAttemptAt.keySet().retainAll(addresses.keySet());
+        nextAttemptAt = now;
     }
 
     Map<String, Endpoint> peers() {
         return peers;
     }
 
-    /** Whom to ask now, all of them again and again until the start is over. */
+    /** Returns the peers to contact now. All are contacted repeatedly while this member is starting. */
     Collection<Endpoint> ask(long now) {
-        if (phase != Phase.STARTING || now < nextAsk) {
+        if (phase != Phase.STARTING || now < nextAttemptAt) {
             return List.of();
         }
-        nextAsk = now + ASK_EVERY;
-        peers.keySet().forEach(node -> firstAsked.putIfAbsent(node, now));
+        nextAttemptAt = now + RETRY_INTERVAL;
+        peers.keySet().forEach(node -> firstAttemptAt.putIfAbsent(node, now));
         return peers.values();
     }
 
-    /** Whether somebody is still to be asked although gossip holds it for live: that may be from before. */
+    /** Returns whether even live members must be contacted, because their status may be stale. */
     boolean needsSuccess() {
-        return phase == Phase.STARTING && metAt == NEVER;
+        return phase == Phase.STARTING && firstSyncAt == NEVER;
     }
 
-    /** An exchange with this endpoint was made or came to nothing: it need not be waited for. */
+    /** Records that an outbound sync has succeeded or failed, so that there is no need to wait for it. */
     void failedOrDone(Endpoint peer) {
-        done.add(peer);
+        finishedPeers.add(peer);
     }
 
-    /** An exchange has succeeded, no matter who began it. */
+    /** Records a successful inbound or outbound sync. */
     void met(long now) {
-        metAt = Math.min(metAt, now);
+        firstSyncAt = Math.min(firstSyncAt, now);
     }
 
-    /** A node became a member. At the start that is not enough: it may be hearsay. */
+    /** Records that a node became a member. That is not enough during startup, because it may be second-hand. */
     void turnedUp(long now) {
         if (phase == Phase.ALONE) {
             met(now);
         }
     }
 
-    /** When {@link #update} may come to another result by time alone, or {@link #ask} has somebody to ask. */
+    /** Returns when {@link #update} or {@link #ask} must next be called. */
     long wakeAt() {
         if (phase != Phase.STARTING) {
             return NEVER;
         }
-        long at = peers.isEmpty() ? NEVER : nextAsk;
-        return metAt == NEVER ? at : Math.min(at, metAt + SETTLE);
+        long at = peers.isEmpty() ? NEVER : nextAttemptAt;
+        return firstSyncAt == NEVER ? at : Math.min(at, firstSyncAt + SETTLE_TIME);
     }
 
     /**
-     * Looks at it anew.
+     * Recomputes the phase.
      *
-     * @param isLive whether gossip holds a node for live
-     * @param anyLive whether it does so for any other node
+     * @param isLive tests whether a node is a live member
+     * @param anyLive whether any other node is a live member
      * @return whether the phase changed
      */
     boolean update(long now, Predicate<String> isLive, boolean anyLive) {
-        Phase next = next(now, isLive, anyLive);
+        Phase next = nextPhase(now, isLive, anyLive);
         if (next == phase) {
             return false;
         }
-        become(next, now);
+        enterPhase(next, now);
         return true;
     }
 
-    private Phase next(long now, Predicate<String> isLive, boolean anyLive) {
-        boolean met = metAt != NEVER && anyLive;
+    private Phase nextPhase(long now, Predicate<String> isLive, boolean anyLive) {
+        boolean met = firstSyncAt != NEVER && anyLive;
         return switch (phase) {
             case ALONE -> met ? Phase.JOINED : Phase.ALONE;
             case STARTING -> {
-                if (met && (now - metAt >= SETTLE || isSettled(isLive))) {
+                if (met && (now - firstSyncAt >= SETTLE_TIME || isSettled(isLive))) {
                     yield Phase.JOINED;
                 }
-                yield peersKnown && !met && wereAllSilent(now) ? Phase.ALONE : Phase.STARTING;
+                yield peersKnown && !met && allPeersTimedOut(now) ? Phase.ALONE : Phase.STARTING;
             }
             case JOINED -> phase;
         };
     }
 
     private boolean isSettled(Predicate<String> isLive) {
-        return peers.entrySet().stream().allMatch(peer -> isLive.test(peer.getKey()) || done.contains(peer.getValue()));
+        return peers.entrySet().stream()
+                .allMatch(peer -> isLive.test(peer.getKey()) || finishedPeers.contains(peer.getValue()));
     }
 
-    private boolean wereAllSilent(long now) {
+    private boolean allPeersTimedOut(long now) {
         return peers.keySet().stream().allMatch(node -> {
-            Long asked = firstAsked.get(node);
-            return asked != null && now - asked >= SILENT_FOR;
+            Long asked = firstAttemptAt.get(node);
+            return asked != null && now - asked >= JOIN_TIMEOUT;
         });
     }
 
-    private void become(Phase next, long now) {
+    private void enterPhase(Phase next, long now) {
         phase = next;
         since = now;
-        metAt = NEVER;
-        done.clear();
+        firstSyncAt = NEVER;
+        finishedPeers.clear();
     }
 }

@@ -6,16 +6,19 @@ import dev.metallbj.memberlist.wire.DropReason;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Notices from what is dropped that the members do not have one key, or others have it too. For the gossip thread. */
+/**
+ * Detects from dropped messages that members have different keys, or that unknown members have this group's key. Used
+ * by the gossip thread.
+ */
 final class KeyProblems {
-    /** The first byte of an encrypted packet: the version. */
-    private static final int ENCRYPTED = 1;
+    /** The first byte of an encrypted packet, which is the encryption version. */
+    private static final int ENCRYPTION_VERSION = 1;
 
-    /** An ancient version that nobody writes any more, and the type of a plain ping. */
-    private static final int ANCIENT_OR_PLAIN_PING = 0;
+    /** Both the obsolete encryption version 0 and the type of an unencrypted ping. */
+    private static final int VERSION_0_OR_PLAIN_PING = 0;
 
-    /** Version, nonce and tag: no encrypted packet is shorter. */
-    private static final int SHORTEST_ENCRYPTED = 30;
+    /** The version, the nonce, the tag and one byte of content. */
+    private static final int MIN_ENCRYPTED_BYTES = 30;
 
     private final ProblemLog problems;
     private final boolean hasKey;
@@ -25,36 +28,36 @@ final class KeyProblems {
         this.hasKey = hasKey;
     }
 
-    /** A packet was read, and parts of it, or all, were dropped. */
+    /** Examines a packet that was partly or completely dropped. */
     void packet(InetAddress from, Datagram datagram, byte[] bytes, int length, long now) {
         int first = length == 0 ? -1 : bytes[0];
         if (!hasKey) {
-            boolean nothingUnderstood = datagram.messages().isEmpty();
-            if (nothingUnderstood && first == ENCRYPTED && length >= SHORTEST_ENCRYPTED) {
+            boolean nothingDecoded = datagram.messages().isEmpty();
+            if (nothingDecoded && first == ENCRYPTION_VERSION && length >= MIN_ENCRYPTED_BYTES) {
                 report(Problem.NO_KEY, from, now);
             }
             return;
         }
         for (DropReason reason : datagram.drops()) {
-            Problem problem = problem(reason);
+            Problem problem = toProblem(reason);
             if (problem != null) {
-                report(first == ANCIENT_OR_PLAIN_PING ? Problem.NOT_ENCRYPTED : problem, from, now);
+                report(first == VERSION_0_OR_PLAIN_PING ? Problem.NOT_ENCRYPTED : problem, from, now);
             }
         }
     }
 
-    /** What came on a stream was dropped. */
+    /** Examines a dropped stream. */
     void stream(InetAddress from, DropReason reason, long now) {
-        Problem problem = problem(reason);
+        Problem problem = toProblem(reason);
         if (problem != null) {
             report(problem, from, now);
         }
     }
 
     /**
-     * A member was refused because it is not listed, and there are too many of these.
+     * Reports that a member was rejected because there are too many unknown members.
      *
-     * @param member its name, as it was sent
+     * @param member its name as received, not sanitized
      */
     void tooMany(String member, long now) {
         problems.report(
@@ -68,7 +71,7 @@ final class KeyProblems {
                         + (hasKey ? "they have the gossip key" : "without a gossip key, any host can join"));
     }
 
-    private static @Nullable Problem problem(DropReason reason) {
+    private static @Nullable Problem toProblem(DropReason reason) {
         return switch (reason) {
             case WRONG_KEY -> Problem.WRONG_KEY;
             case NOT_ENCRYPTED -> Problem.NOT_ENCRYPTED;
@@ -82,10 +85,10 @@ final class KeyProblems {
                 problem,
                 from,
                 now,
-                () -> "dropping memberlist packets from " + Endpoint.text(from) + ": " + reason(problem));
+                () -> "dropping memberlist packets from " + Endpoint.text(from) + ": " + describe(problem));
     }
 
-    private static String reason(Problem problem) {
+    private static String describe(Problem problem) {
         return switch (problem) {
             case NOT_ENCRYPTED -> "they are not encrypted, but this member has a key";
             case NO_KEY -> "they are encrypted, but this member has no key";

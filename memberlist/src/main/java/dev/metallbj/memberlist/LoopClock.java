@@ -4,11 +4,11 @@ import dev.metallbj.memberlist.state.Member;
 import java.util.function.LongSupplier;
 
 /**
- * Monotonic nanoseconds since the agent was made, as {@link dev.metallbj.memberlist.state.Membership} wants them: never negative,
- * while {@code System.nanoTime} may be.
+ * Counts monotonic nanoseconds since the agent was created. {@link dev.metallbj.memberlist.state.Membership} requires
+ * times that are not negative, which {@code System.nanoTime} does not guarantee.
  *
  * @param nanoTime {@code System.nanoTime}, or a virtual clock
- * @param origin the {@code System.nanoTime} of 0
+ * @param origin the value of {@code nanoTime} at time 0
  */
 record LoopClock(LongSupplier nanoTime, long origin) {
     static LoopClock startingNow(LongSupplier nanoTime) {
@@ -19,17 +19,17 @@ record LoopClock(LongSupplier nanoTime, long origin) {
         return nanoTime.getAsLong() - origin;
     }
 
-    /** The moment that {@code System.nanoTime} called so; before this clock's start it is negative. */
+    /** Converts a {@code System.nanoTime} to this clock. The result is negative for a time before the origin. */
     long fromNanoTime(long time) {
         return time - origin;
     }
 
-    /** The same moment as {@code System.nanoTime} says it. */
+    /** Converts a time of this clock to a {@code System.nanoTime}. */
     long toNanoTime(long time) {
         return time + origin;
     }
 
-    /** The same member, with times as {@code System.nanoTime} says them. */
+    /** Returns a copy of the member with its times converted to {@code System.nanoTime}. */
     Member toNanoTime(Member member) {
         return new Member(
                 member.name(),

@@ -18,7 +18,7 @@ public final class MemberlistAgent implements AutoCloseable {
     private final AgentHost host;
     private final GossipEngine engine;
 
-    /** Makes the agent; {@link #start} starts its thread, {@link #open} opens its port. */
+    /** Creates the agent. {@link #start} starts its thread, and {@link #open} opens its port. */
     public MemberlistAgent(AgentSettings settings, Delegate delegate) {
         this(settings, delegate, new GossipLoop());
     }
@@ -28,7 +28,7 @@ public final class MemberlistAgent implements AutoCloseable {
         this.engine = new GossipEngine(settings, delegate, requests, host);
     }
 
-    /** Makes an agent that opens its port and joins at once. */
+    /** Creates an agent that opens its port and joins immediately. */
     public static MemberlistAgent join(AgentSettings settings, Delegate delegate) {
         MemberlistAgent agent = new MemberlistAgent(settings, delegate);
         agent.start();
@@ -53,9 +53,9 @@ public final class MemberlistAgent implements AutoCloseable {
         host.wake();
     }
 
-    /** The newest snapshot: some volatile reads, any thread. {@link Delegate#changed} is called after it has changed. */
+    /** Returns the latest snapshot with a few volatile reads. {@link Delegate#changed} is called when it changes. */
     public View view() {
-        // Asked before the view is read: the loop withdraws the request only after it has published.
+        // Read before the view, because the loop clears the request only after it has published.
         boolean rejoining = requests.isRejoining();
         View view = engine.view();
         return rejoining && view.phase() != View.Phase.STARTING

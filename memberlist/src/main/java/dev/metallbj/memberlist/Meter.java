@@ -5,47 +5,47 @@ import dev.metallbj.memberlist.wire.DropReason;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import java.util.Map;
 
-/** What an agent counts about itself. Called on its thread, partly for every packet, so nothing may block. */
+/** Receives an agent's metrics. Called on the agent's thread, in part for every packet, so it must not block. */
 public interface Meter {
-    /** Counts nothing. */
+    /** Discards all metrics. */
     Meter NONE = new Meter() {};
 
-    /** How bytes travel. */
+    /** The transport protocols. */
     enum Transport {
         UDP,
-        /** A packet is a stream's message. */
+        /** Each message on a stream counts as one packet. */
         TCP
     }
 
-    /** How many members there are of each status, this one included; who has none is missing. */
+    /** Reports the number of members by status, including this one. A status without members is omitted. */
     default void members(Map<MemberStatus, Integer> counts) {}
 
     /**
-     * From time to time.
+     * Reports the queue and the local health periodically.
      *
-     * @param length how many pieces of news wait to be gossiped
-     * @param awareness how unhealthy this member thinks it is itself; 0 is healthy
+     * @param length the number of queued broadcasts
+     * @param awareness Lifeguard's local health score, where 0 is healthy
      */
     default void queue(int length, int awareness) {}
 
-    /** A probe was answered after so many nanoseconds. */
+    /** Reports the round-trip time of a probe. */
     default void answered(long nanos) {}
 
-    /** Something happened that changes no member. */
+    /** Counts a protocol event that does not change the membership. */
     default void noted(Note note) {}
 
-    /** Something that came was not understood. */
+    /** Counts input that could not be decoded. */
     default void dropped(DropReason reason) {}
 
-    /** So many packets, streams or pieces of news were given up. */
+    /** Counts dropped packets, streams or updates. */
     default void dropped(Drop reason, int count) {}
 
-    /** Each time that a problem shows. */
+    /** Counts each occurrence of a problem. */
     default void problem(Problem problem) {}
 
-    /** One packet, with so many bytes of payload. */
+    /** Counts one sent packet and its payload size. */
     default void sent(Transport transport, int bytes) {}
 
-    /** One packet, with so many bytes of payload. */
+    /** Counts one received packet and its payload size. */
     default void received(Transport transport, int bytes) {}
 }

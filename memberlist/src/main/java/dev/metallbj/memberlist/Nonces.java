@@ -3,8 +3,9 @@ package dev.metallbj.memberlist;
 import java.security.SecureRandom;
 
 /**
- * Nonces for AES-GCM: eight random bytes and a counter of four, and other random bytes when the counter wraps. So none comes twice from one
- * process, and two processes with one key would have to draw the same 64 bits (NIST SP 800-38D section 8.2).
+ * Generates AES-GCM nonces from eight random bytes and a four-byte counter. The random bytes change when the counter
+ * wraps. A nonce can therefore repeat only if the same 64 random bits are drawn twice for one key (NIST SP 800-38D
+ * section 8.2).
  */
 final class Nonces {
     private static final int RANDOM_BYTES = 8;
@@ -14,7 +15,7 @@ final class Nonces {
     private final byte[] nonce = new byte[RANDOM_BYTES + Integer.BYTES];
     private int counter;
 
-    /** Twelve bytes, valid until the next call. */
+    /** Returns 12 bytes that are valid until the next call. */
     byte[] next() {
         if (counter == 0) {
             random.nextBytes(prefix);

@@ -27,23 +27,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open port and the membership behind it: gives what arrives to {@link Membership#step} and does what that returns. For the gossip
- * thread.
+ * Connects the open ports to the state machine: passes input to {@link Membership#step} and performs its outputs. Used
+ * by the gossip thread.
  */
 final class OpenMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
-    /** A connection to a peer that is no live member is given up before the next try, which must not wait for the kernel's back-off. */
-    private static final long CONNECT = Duration.ofMillis(400).toNanos();
+    /**
+     * A connection to a peer that is not a live member times out before the next attempt, so that the attempt does not
+     * wait for the kernel's backoff.
+     */
+    private static final long CONNECT_TIMEOUT = Duration.ofMillis(400).toNanos();
 
-    /** Of the live members, so many are asked whether this node still counts. */
-    private static final int CONFIRMERS = 5;
+    /** The number of live members that are contacted to confirm the view after a pause. */
+    private static final int CONFIRMATION_PEERS = 5;
 
-    /** After saying that it leaves, this node is quiet at the latest then. */
-    private static final long LEAVE = Duration.ofSeconds(1).toNanos();
+    /** The longest time that this node keeps gossiping after it has announced that it is leaving. */
+    private static final long LEAVE_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
-    /** Later than this the process did not run. */
-    private static final long STALL = Duration.ofMillis(10).toNanos();
+    /** A timer that fires later than this shows that the process was paused. */
+    private static final long PAUSE_THRESHOLD = Duration.ofMillis(10).toNanos();
 
     private final AgentSettings settings;
     private final LoopClock clock;
@@ -51,10 +54,10 @@ final class OpenMembership implements AutoCloseable {
     private final Meter meter;
     private final ProblemLog problems;
     private final KeyProblems keyProblems;
-    private final BlockedPortDetector paths;
-    private final JoinTracker startRule;
+    private final BlockedPortDetector blockedPorts;
+    private final JoinTracker joinTracker;
     private final Confirmation confirmation;
-    private final ReceptionTracker arrival;
+    private final ReceptionTracker receptionTracker;
     private final Roster roster;
     private final RandomGenerator random;
     private final DatagramDecoder decoder;
@@ -63,44 +66,44 @@ final class OpenMembership implements AutoCloseable {
     private final PacketPort udp;
     private final Membership membership;
     private final StreamTable<?> streams;
-    private final PacketPort.Receiver receiver = this::packet;
+    private final PacketPort.Receiver receiver = this::handlePacket;
     private Map<Endpoint, String> peerNodes = Map.of();
     private Bytes meta;
-    private Optional<String> refusal = Optional.empty();
+    private Optional<String> rejection = Optional.empty();
     private long nextQueueCheck;
-    private long quietAt = Long.MAX_VALUE;
+    private long leaveDeadline = Long.MAX_VALUE;
     private boolean left;
 
-    /** What it shares with the loop, which lives longer. */
+    /** The objects shared with the engine, which outlives this one. */
     record Surroundings(
             AgentSettings settings,
             LoopClock clock,
             Delegate delegate,
             Meter meter,
             ProblemLog problems,
-            JoinTracker startRule,
+            JoinTracker joinTracker,
             Confirmation confirmation,
-            ReceptionTracker arrival,
+            ReceptionTracker receptionTracker,
             Roster roster) {}
 
     /**
-     * Opens the port. Nobody knows of this node before it has begun an exchange.
+     * Opens the ports. No peer learns of this node before its first push/pull sync.
      *
-     * @param meta what this node says about itself
+     * @param meta this node's metadata
      * @throws IOException if the address is not on this machine or the port is taken
      */
-    OpenMembership(Surroundings around, Bytes meta, AgentHost host) throws IOException {
-        this.settings = around.settings();
-        this.clock = around.clock();
-        this.delegate = around.delegate();
-        this.meter = around.meter();
-        this.problems = around.problems();
+    OpenMembership(Surroundings context, Bytes meta, AgentHost host) throws IOException {
+        this.settings = context.settings();
+        this.clock = context.clock();
+        this.delegate = context.delegate();
+        this.meter = context.meter();
+        this.problems = context.problems();
         this.keyProblems = new KeyProblems(problems, settings.encryption().key().isPresent());
-        this.paths = new BlockedPortDetector(problems);
-        this.startRule = around.startRule();
-        this.confirmation = around.confirmation();
-        this.arrival = around.arrival();
-        this.roster = around.roster();
+        this.blockedPorts = new BlockedPortDetector(problems);
+        this.joinTracker = context.joinTracker();
+        this.confirmation = context.confirmation();
+        this.receptionTracker = context.receptionTracker();
+        this.roster = context.roster();
         this.meta = meta;
         this.decoder = new DatagramDecoder(settings.encryption());
         this.handoff = new Handoff(settings.handoffQueueDepth());
@@ -129,12 +132,12 @@ final class OpenMembership implements AutoCloseable {
         return keyProblems;
     }
 
-    /** Everybody was told that this node leaves. */
+    /** Returns whether the group has been notified that this node is leaving. */
     boolean hasLeft() {
         return left;
     }
 
-    /** Reads what the UDP socket holds, within bounds. */
+    /** Reads UDP packets for at most the given time, and at most HandoffQueueDepth of them. */
     void receive(long nanos) {
         long until = clock.now() + nanos;
         for (int i = 0; i < settings.handoffQueueDepth(); i++) {
@@ -144,7 +147,7 @@ final class OpenMembership implements AutoCloseable {
         }
     }
 
-    private void packet(Endpoint from, byte[] bytes, int length) {
+    private void handlePacket(Endpoint from, byte[] bytes, int length) {
         try {
             Datagram datagram = decoder.decode(bytes, 0, length);
             if (!datagram.drops().isEmpty()) {
@@ -152,19 +155,19 @@ final class OpenMembership implements AutoCloseable {
                 keyProblems.packet(from.address(), datagram, bytes, length, clock.now());
             }
             for (Message message : datagram.messages()) {
-                received(new Input.Received(from, message));
+                dispatch(new Input.Received(from, message));
             }
-        } catch (RuntimeException defect) {
-            // Whatever a peer sends must not keep the other packets from being read.
+        } catch (RuntimeException e) {
+            // One bad packet must not keep the remaining packets from being read.
             meter.dropped(Drop.INTERNAL_ERROR, 1);
             LOG.atError()
-                    .setCause(defect)
+                    .setCause(e)
                     .addKeyValue("from", Endpoint.text(from.address()))
                     .log("failed to handle a memberlist packet; ignoring it");
         }
     }
 
-    private void received(Input.Received input) {
+    private void dispatch(Input.Received input) {
         if (!(input.message() instanceof Message.News)) {
             step(input);
         } else if (!handoff.add(input)) {
@@ -172,27 +175,27 @@ final class OpenMembership implements AutoCloseable {
         }
     }
 
-    /** Whether {@link #handOff} has something to look at. */
+    /** Returns whether updates are queued for {@link #handOff}. */
     boolean hasNews() {
         return !handoff.isEmpty();
     }
 
-    /** All sockets were read: looks at the news that came. */
+    /** Applies the queued updates. Called after all sockets have been read. */
     void handOff() {
-        for (Input.Received news = handoff.takeNewest(); news != null; news = handoff.takeNewest()) {
-            if (news.message() instanceof Message.Dead dead && isNewsOfSelf(dead)) {
-                arrival.buried(membership.self(), clock.now());
+        for (Input.Received update = handoff.takeNewest(); update != null; update = handoff.takeNewest()) {
+            if (update.message() instanceof Message.Dead dead && isAboutSelf(dead)) {
+                receptionTracker.buried(membership.self(), clock.now());
             }
-            step(news);
+            step(update);
         }
     }
 
-    private boolean isNewsOfSelf(Message.Dead dead) {
+    private boolean isAboutSelf(Message.Dead dead) {
         return dead.node().equals(settings.node())
                 && dead.incarnation() >= membership.self().incarnation();
     }
 
-    /** Gives the membership something, unless this node has left. */
+    /** Passes an input to the state machine, unless this node has left. */
     void step(Input input) {
         if (!left) {
             for (Output output : membership.step(clock.now(), input)) {
@@ -207,40 +210,40 @@ final class OpenMembership implements AutoCloseable {
             case Output.PingByStream(Endpoint to, Message.Ping ping, long giveUpAt) ->
                 streams.dial(to, new Stream.Task.AskAlive(ping), giveUpAt, giveUpAt);
             case Output.Exchange(Endpoint to, boolean join) -> exchanges.add(to, join);
-            case Output.Joined(Member member) -> joined(member);
+            case Output.Joined(Member member) -> handleJoin(member);
             case Output.Updated(Member member) -> {}
             case Output.Told(Bytes content) -> delegate.told(content);
-            case Output.Gone(Member member) -> gone(member);
-            case Output.NameConflict(Member known, InetAddress claimed) -> conflict(known, claimed);
-            case Output.ExchangeRefused(String reason) -> refusal = Optional.of(reason);
-            case Output.LeaveSent() -> quiet();
+            case Output.Gone(Member member) -> handleGone(member);
+            case Output.NameConflict(Member known, InetAddress claimed) -> reportConflict(known, claimed);
+            case Output.ExchangeRefused(String reason) -> rejection = Optional.of(reason);
+            case Output.LeaveSent() -> stopGossip();
             case Output.Noted noted -> meter.noted(noted.note());
             case Output.Refused(int count, String node) -> {
                 meter.dropped(Drop.TOO_MANY_NODES, count);
                 keyProblems.tooMany(node, clock.now());
             }
-            case Output.Answered(String node, long nanos, Output.Way way) -> answered(node, nanos, way);
+            case Output.Answered(String node, long nanos, Output.Way way) -> handleAck(node, nanos, way);
         }
     }
 
-    private void joined(Member member) {
+    private void handleJoin(Member member) {
         delegate.joined(clock.toNanoTime(member));
-        Endpoint peer = startRule.peers().get(member.name());
+        Endpoint peer = joinTracker.peers().get(member.name());
         if (peer != null) {
-            paths.joined(peer);
+            blockedPorts.joined(peer);
         }
         if (!member.isStranger()) {
-            startRule.turnedUp(clock.now());
+            joinTracker.turnedUp(clock.now());
         }
     }
 
-    private void gone(Member member) {
+    private void handleGone(Member member) {
         if (!member.name().equals(settings.node())) {
             delegate.gone(clock.toNanoTime(member));
         }
     }
 
-    private void conflict(Member known, InetAddress claimed) {
+    private void reportConflict(Member known, InetAddress claimed) {
         problems.report(
                 Problem.NAME_CONFLICT,
                 known.name(),
@@ -252,63 +255,63 @@ final class OpenMembership implements AutoCloseable {
                         + "; the second is ignored. Names must be unique");
     }
 
-    private void answered(String node, long nanos, Output.Way way) {
+    private void handleAck(String node, long nanos, Output.Way way) {
         meter.answered(nanos);
-        Endpoint endpoint = startRule.peers().get(node);
+        Endpoint endpoint = joinTracker.peers().get(node);
         if (endpoint != null) {
-            paths.answered(node, endpoint, way, clock.now());
+            blockedPorts.answered(node, endpoint, way, clock.now());
         }
     }
 
-    /** Everything that another node knows has come. Returns why it was not merged, or nothing. */
+    /** Merges a peer's full state. Returns the reason if it was rejected. */
     Optional<String> exchanged(Message.PushPull remote, Optional<Endpoint> dialled) {
-        refusal = Optional.empty();
+        rejection = Optional.empty();
         Member before = membership.self();
         step(new Input.Exchanged(remote, dialled));
-        if (refusal.isEmpty()) {
-            arrival.listed(
+        if (rejection.isEmpty()) {
+            receptionTracker.listed(
                     remote.nodes().stream()
                             .filter(node -> node.name().equals(settings.node()))
                             .findFirst(),
                     before,
                     clock.now());
         }
-        return refusal;
+        return rejection;
     }
 
-    /** An exchange with somebody has succeeded. */
+    /** Records a successful inbound or outbound push/pull sync. */
     void met(Stream stream) {
         long now = clock.now();
-        startRule.met(now);
+        joinTracker.met(now);
         if (!stream.isInbound()) {
-            startRule.failedOrDone(stream.peer);
+            joinTracker.failedOrDone(stream.peer);
             confirmation.heard(stream.peer, true, stream.startedAt, now);
             String node = peerNodes.get(stream.peer);
             if (node != null) {
-                paths.reached(node, stream.peer);
+                blockedPorts.reached(node, stream.peer);
             }
         }
     }
 
-    /** An exchange of ours came to nothing. */
+    /** Records a failed outbound push/pull sync. */
     void notMet(Stream stream, StreamEvents.Failure failure) {
         long now = clock.now();
-        startRule.failedOrDone(stream.peer);
+        joinTracker.failedOrDone(stream.peer);
         confirmation.heard(stream.peer, false, stream.startedAt, now);
         String node = peerNodes.get(stream.peer);
         if (node == null) {
             return;
         }
         if (roster.isLive(node)) {
-            paths.failed(node, stream.peer, Acquaintance.LIVE, failure, now);
+            blockedPorts.failed(node, stream.peer, Acquaintance.LIVE, failure, now);
         } else if (!roster.knows(node)) {
-            paths.failed(node, stream.peer, Acquaintance.NONE, failure, now);
+            blockedPorts.failed(node, stream.peer, Acquaintance.NONE, failure, now);
         } else if (delegate.isMissed(node)) {
-            paths.failed(node, stream.peer, Acquaintance.MISSED, failure, now);
+            blockedPorts.failed(node, stream.peer, Acquaintance.MISSED, failure, now);
         }
     }
 
-    /** A peer does not merge what this node says, or the other way round. */
+    /** Reports that either side rejected a push/pull sync. */
     void refusedBy(Endpoint peer, String reason) {
         problems.report(
                 Problem.EXCHANGE_REFUSED,
@@ -317,16 +320,16 @@ final class OpenMembership implements AutoCloseable {
                 () -> "push/pull sync with " + Endpoint.text(peer.address()) + " was rejected: " + reason);
     }
 
-    /** The listed peers. */
+    /** Sets the listed peers. */
     void peersAre(Map<String, InetAddress> peers) {
         Map<Endpoint, String> nodes = new HashMap<>();
-        startRule.peers().forEach((node, endpoint) -> nodes.put(endpoint, node));
+        joinTracker.peers().forEach((node, endpoint) -> nodes.put(endpoint, node));
         peerNodes = nodes;
-        paths.peersAre(startRule.peers());
+        blockedPorts.peersAre(joinTracker.peers());
         step(new Input.Peers(peers));
     }
 
-    /** What this node says about itself from now on. */
+    /** Sets this node's metadata. */
     void describe(Bytes newMeta) {
         if (!newMeta.equals(meta)) {
             meta = newMeta;
@@ -334,7 +337,7 @@ final class OpenMembership implements AutoCloseable {
         }
     }
 
-    /** The names of all nodes that there are; none while they are not known. */
+    /** Sets the names of all nodes; empty while they are not known. */
     void nodesAre(Set<String> nodes) {
         step(new Input.Nodes(nodes));
     }
@@ -343,13 +346,13 @@ final class OpenMembership implements AutoCloseable {
         step(new Input.Successions(nodes));
     }
 
-    /** What was begun before the cable was out says nothing. */
+    /** Discards the streams and syncs that were started before a network outage. */
     void startOver() {
         streams.closeStreams();
         exchanges.clear();
     }
 
-    /** Asks some live members whether this node still counts for them. */
+    /** Asks a few live members whether they still consider this node live. */
     void confirm() {
         List<Endpoint> members = new ArrayList<>();
         for (Member member : membership.members()) {
@@ -358,93 +361,93 @@ final class OpenMembership implements AutoCloseable {
             }
         }
         Collections.shuffle(members, random);
-        List<Endpoint> asked = List.copyOf(members.subList(0, Math.min(CONFIRMERS, members.size())));
+        List<Endpoint> asked = List.copyOf(members.subList(0, Math.min(CONFIRMATION_PEERS, members.size())));
         long now = clock.now();
         confirmation.begin(asked, now);
         for (Endpoint member : asked) {
             streams.closeExchange(member);
-            exchange(member, false, connectTime());
+            startSync(member, false, connectTimeout());
         }
     }
 
-    /** Tells everybody that this node goes. */
+    /** Notifies the group that this node is leaving. */
     void leave() {
-        if (quietAt == Long.MAX_VALUE) {
-            quietAt = clock.now() + LEAVE;
+        if (leaveDeadline == Long.MAX_VALUE) {
+            leaveDeadline = clock.now() + LEAVE_TIMEOUT;
             step(new Input.Leave());
         }
     }
 
-    private void quiet() {
+    private void stopGossip() {
         left = true;
         exchanges.clear();
         streams.silence();
         udp.silence();
     }
 
-    /** When {@link #timers} has something to do. */
+    /** Returns when {@link #timers} must next be called. */
     long wakeAt() {
         if (left) {
             return Long.MAX_VALUE;
         }
         long at = Math.min(membership.wakeAt(), streams.nextDeadline());
         at = Math.min(at, Math.min(exchanges.wakeAt(), nextQueueCheck));
-        return Math.min(at, quietAt);
+        return Math.min(at, leaveDeadline);
     }
 
     /**
-     * Does what is due. The sockets were read before.
+     * Fires the timers that are due. Call it after reading the sockets.
      *
-     * @param due when it was due
+     * @param due when the earliest timer was due
      */
     void timers(long due, long now) {
         if (left) {
             return;
         }
-        if (now - due > STALL) {
+        if (now - due > PAUSE_THRESHOLD) {
             streams.postpone(now - due);
         }
         streams.expire(now);
         if (now >= membership.wakeAt()) {
             step(new Input.Tick());
         }
-        for (Endpoint peer : startRule.ask(now)) {
+        for (Endpoint peer : joinTracker.ask(now)) {
             exchanges.add(peer, true);
         }
         if (now >= exchanges.wakeAt()) {
-            exchanges.run(streams.roomForExchanges(), this::begin, now);
+            exchanges.run(streams.roomForExchanges(), this::startSyncIfNeeded, now);
         }
         if (now >= nextQueueCheck) {
             nextQueueCheck = now + settings.queueCheckInterval().toNanos();
             meter.queue(membership.queued(), membership.awarenessScore());
         }
-        if (now >= quietAt) {
-            quiet();
+        if (now >= leaveDeadline) {
+            stopGossip();
         }
     }
 
-    private boolean begin(Endpoint to, boolean join) {
+    private boolean startSyncIfNeeded(Endpoint to, boolean join) {
         String node = peerNodes.get(to);
-        boolean needless = join && node != null && roster.isLive(node) && !startRule.needsSuccess();
+        boolean needless = join && node != null && roster.isLive(node) && !joinTracker.needsSuccess();
         if (needless || streams.isExchangingWith(to)) {
             return false;
         }
-        exchange(
+        startSync(
                 to,
                 join,
-                join ? connectTime() : settings.parameters().tcpTimeout().toNanos());
+                join ? connectTimeout() : settings.parameters().tcpTimeout().toNanos());
         return true;
     }
 
-    private void exchange(Endpoint to, boolean join, long connectTime) {
+    private void startSync(Endpoint to, boolean join, long connectTime) {
         long now = clock.now();
         long answerBy = now + settings.parameters().tcpTimeout().toNanos();
         streams.dial(to, new Stream.Task.Exchange(join), Math.min(now + connectTime, answerBy), answerBy);
     }
 
-    /** On long distances a round trip may take longer than the usual time. */
-    private long connectTime() {
-        return Math.max(CONNECT, settings.parameters().probeTimeout().toNanos());
+    /** Returns the connect timeout, which is longer for profiles with long round trips. */
+    private long connectTimeout() {
+        return Math.max(CONNECT_TIMEOUT, settings.parameters().probeTimeout().toNanos());
     }
 
     @Override

@@ -4,22 +4,22 @@ import dev.metallbj.memberlist.state.Endpoint;
 import java.io.Closeable;
 import java.util.List;
 
-/** Sends and receives the agent's UDP packets. For the gossip thread. */
+/** Sends and receives the agent's UDP packets. Used by the gossip thread. */
 interface PacketPort extends Closeable {
-    /** Takes one packet, which is valid until the call returns. */
+    /** Receives one packet, whose bytes are valid until the call returns. */
     interface Receiver {
         void packet(Endpoint from, byte[] bytes, int length);
     }
 
-    /** Bytes of a packet that the envelopes take. */
+    /** Returns the size of a packet's envelopes, in bytes. */
     int overhead();
 
-    /** Reads no more; the port stays open. */
+    /** Stops reading, but keeps the port open. */
     void silence();
 
-    /** Reads one packet if there is one. A socket error counts as no packet; it shows again in the next step. */
+    /** Reads one packet and returns whether there was one. After a socket error, the next step tries again. */
     boolean receive(Receiver receiver);
 
-    /** Sends one packet, or counts that the kernel did not accept it: the protocol repeats what matters. */
+    /** Sends one packet. A failure is only counted, because the protocol retransmits what matters. */
     void send(Endpoint to, List<byte[]> parts, boolean crc);
 }

@@ -1,9 +1,9 @@
 package dev.metallbj.memberlist;
 
 /**
- * A problem that lasts.
+ * An ongoing problem.
  *
- * @param about the member or the address that it is about; empty where it is about no single one
- * @param text what was wrong when it was found, with names and addresses
+ * @param about the affected member's name or address; empty if there is no single one
+ * @param text the description from when it was first detected, with names and addresses
  */
 public record PresentProblem(Problem problem, String about, String text) {}

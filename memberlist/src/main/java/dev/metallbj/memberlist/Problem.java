@@ -2,24 +2,24 @@ package dev.metallbj.memberlist;
 
 /** The problems that a user can fix. */
 public enum Problem {
-    /** Packets that are encrypted with another key, or damaged. */
+    /** Packets are encrypted with a different key, or corrupted. */
     WRONG_KEY,
-    /** A key is set here and a peer does not encrypt. */
+    /** This member has a key, but a peer does not encrypt. */
     NOT_ENCRYPTED,
-    /** A peer encrypts and no key is set here. */
+    /** A peer encrypts, but this member has no key. */
     NO_KEY,
-    /** Two members use one name. */
+    /** Two members use the same name. */
     NAME_CONFLICT,
     /** The port cannot be opened: the address is not on this host, or the port is taken. */
     BIND_FAILED,
-    /** The port of a listed peer does not answer by TCP. */
+    /** A listed peer does not respond over TCP. */
     PEER_SILENT,
-    /** A member answers by TCP and never by UDP. */
+    /** A member responds over TCP, but never over UDP. */
     UDP_BLOCKED,
-    /** A member lives, as UDP shows, and its port does not answer by TCP. */
+    /** A member responds over UDP, but not over TCP. */
     TCP_BLOCKED,
-    /** A peer's protocol versions do not fit, or it refuses to talk. */
+    /** A push/pull sync was rejected, for example because of incompatible protocol versions. */
     EXCHANGE_REFUSED,
-    /** More members have come that are not listed than are taken. */
+    /** More unknown members have tried to join than the limit allows. */
     STRANGERS
 }

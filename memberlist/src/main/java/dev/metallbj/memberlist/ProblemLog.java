@@ -15,67 +15,68 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tells of each problem once, and again every ten minutes while it lasts; beside that, of all that are there at present. Counts all of them. For the gossip
- * thread.
+ * Reports each problem once, and again every ten minutes while it lasts. It also counts every occurrence and publishes
+ * the list of ongoing problems. Used by the gossip thread.
  */
 final class ProblemLog {
-    private static final long AGAIN = Duration.ofMinutes(10).toNanos();
-    /** Of the same problem, so many are named in that time: strangers may invent names and addresses. */
-    private static final int NAMED = 5;
+    private static final long REPORT_INTERVAL = Duration.ofMinutes(10).toNanos();
+    /** Limits the reports per problem and interval, because names and addresses can be forged. */
+    private static final int MAX_REPORTS = 5;
 
-    /** Who is not met is tried twice a second. */
-    private static final long LASTS = Duration.ofSeconds(30).toNanos();
+    /** A problem ends this long after its last occurrence. Unreachable peers are retried twice per second. */
+    private static final long EXPIRY = Duration.ofSeconds(30).toNanos();
 
-    /** A member of a large group is looked at seldom. */
-    private static final long LASTS_OF_MEMBERS = Duration.ofMinutes(30).toNanos();
+    /** The expiry for blocked ports, which is longer because a member of a large group is rarely contacted. */
+    private static final long BLOCKED_PORT_EXPIRY = Duration.ofMinutes(30).toNanos();
 
-    /** Of the same problem. */
-    private static final int MOST_PRESENT = 64;
+    /** Limits the ongoing problems of each kind. */
+    private static final int MAX_ONGOING = 64;
 
     private final Meter meter;
-    private final BiConsumer<Problem, String> told;
-    private final Consumer<List<PresentProblem>> toldPresent;
-    private final Map<Problem, Map<Object, Long>> said = new EnumMap<>(Problem.class);
-    private final Map<Problem, Map<Object, Present>> present = new EnumMap<>(Problem.class);
+    private final BiConsumer<Problem, String> onReport;
+    private final Consumer<List<PresentProblem>> onOngoingChange;
+    private final Map<Problem, Map<Object, Long>> reportedAt = new EnumMap<>(Problem.class);
+    private final Map<Problem, Map<Object, Ongoing>> ongoing = new EnumMap<>(Problem.class);
     private boolean changed;
 
-    private static final class Present {
+    private static final class Ongoing {
         final String text;
         long seenAt;
 
-        Present(String text) {
+        Ongoing(String text) {
             this.text = text;
         }
     }
 
-    ProblemLog(Meter meter, BiConsumer<Problem, String> told, Consumer<List<PresentProblem>> toldPresent) {
+    ProblemLog(Meter meter, BiConsumer<Problem, String> onReport, Consumer<List<PresentProblem>> onOngoingChange) {
         this.meter = meter;
-        this.told = told;
-        this.toldPresent = toldPresent;
+        this.onReport = onReport;
+        this.onOngoingChange = onOngoingChange;
     }
 
     /**
-     * A problem shows.
+     * Records an occurrence of a problem.
      *
-     * @param about the name of a member or an address: the same problem of another one is said separately. The problem itself where it is about no single one
-     * @param message made only when it is said
+     * @param about the affected member's name or address, each of which is reported separately; or the problem itself
+     *     if there is no single one
+     * @param message evaluated only when it is needed
      */
     void report(Problem problem, Object about, long now, Supplier<String> message) {
         meter.problem(problem);
-        keep(problem, about, now, message);
-        Map<Object, Long> times = said.computeIfAbsent(problem, ignored -> new HashMap<>());
-        times.values().removeIf(time -> now - time >= AGAIN);
-        if (times.size() < NAMED && times.putIfAbsent(about, now) == null) {
-            told.accept(problem, message.get());
+        track(problem, about, now, message);
+        Map<Object, Long> times = reportedAt.computeIfAbsent(problem, ignored -> new HashMap<>());
+        times.values().removeIf(time -> now - time >= REPORT_INTERVAL);
+        if (times.size() < MAX_REPORTS && times.putIfAbsent(about, now) == null) {
+            onReport.accept(problem, message.get());
         }
     }
 
-    private void keep(Problem problem, Object about, long now, Supplier<String> message) {
-        Map<Object, Present> some = present.computeIfAbsent(problem, ignored -> new LinkedHashMap<>());
-        Present known = some.get(about);
-        if (known == null && some.size() < MOST_PRESENT) {
-            known = new Present(message.get());
-            some.put(about, known);
+    private void track(Problem problem, Object about, long now, Supplier<String> message) {
+        Map<Object, Ongoing> bySubject = ongoing.computeIfAbsent(problem, ignored -> new LinkedHashMap<>());
+        Ongoing known = bySubject.get(about);
+        if (known == null && bySubject.size() < MAX_ONGOING) {
+            known = new Ongoing(message.get());
+            bySubject.put(about, known);
             changed = true;
         }
         if (known != null) {
@@ -83,40 +84,40 @@ final class ProblemLog {
         }
     }
 
-    /** It is known to be over; no effect if there was none. */
+    /** Ends a problem, if it is ongoing. */
     void over(Problem problem, Object about) {
-        Map<Object, Present> some = present.get(problem);
-        changed |= some != null && some.remove(about) != null;
+        Map<Object, Ongoing> bySubject = ongoing.get(problem);
+        changed |= bySubject != null && bySubject.remove(about) != null;
     }
 
-    /** What is about others is over. */
+    /** Ends the problem for all members except the named ones. */
     void onlyAbout(Problem problem, Set<String> names) {
-        Map<Object, Present> some = present.get(problem);
-        changed |= some != null && some.keySet().retainAll(names);
+        Map<Object, Ongoing> bySubject = ongoing.get(problem);
+        changed |= bySubject != null && bySubject.keySet().retainAll(names);
     }
 
-    /** Ends what was not seen for a while, and tells what is there if that has changed. To be called every few seconds. */
+    /** Ends the problems that have expired, and publishes the list if it has changed. Call it every few seconds. */
     void conclude(long now) {
-        if (present.isEmpty() && !changed) {
-            return; // at each turn, so nothing is made for it
+        if (ongoing.isEmpty() && !changed) {
+            return; // runs in every loop iteration, so it must not allocate
         }
-        present.forEach(
-                (problem, some) -> changed |= some.values().removeIf(one -> now - one.seenAt >= lasts(problem)));
+        ongoing.forEach((problem, bySubject) ->
+                changed |= bySubject.values().removeIf(entry -> now - entry.seenAt >= expiry(problem)));
         if (changed) {
             changed = false;
-            present.values().removeIf(Map::isEmpty);
+            ongoing.values().removeIf(Map::isEmpty);
             List<PresentProblem> all = new ArrayList<>();
-            present.forEach((problem, some) ->
-                    some.forEach((about, one) -> all.add(new PresentProblem(problem, text(about), one.text))));
-            toldPresent.accept(all);
+            ongoing.forEach((problem, bySubject) -> bySubject.forEach(
+                    (about, entry) -> all.add(new PresentProblem(problem, formatSubject(about), entry.text))));
+            onOngoingChange.accept(all);
         }
     }
 
-    private static long lasts(Problem problem) {
-        return problem == Problem.UDP_BLOCKED || problem == Problem.TCP_BLOCKED ? LASTS_OF_MEMBERS : LASTS;
+    private static long expiry(Problem problem) {
+        return problem == Problem.UDP_BLOCKED || problem == Problem.TCP_BLOCKED ? BLOCKED_PORT_EXPIRY : EXPIRY;
     }
 
-    private static String text(Object about) {
+    private static String formatSubject(Object about) {
         return switch (about) {
             case InetAddress address -> Endpoint.text(address);
             case Problem _ -> "";

@@ -7,27 +7,27 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Listens to what the others say of this member when it comes to them, see {@link Reception}. For a moment after the first word only: later they know of its return, and
- * what they say is their answer to that. Knows no sockets and no clock. For the gossip thread.
+ * Derives the {@link Reception} from how peers list this member when it joins. Only reports shortly after the first one
+ * count, because later ones merely reflect this member's own messages. Does no I/O. Used by the gossip thread.
  */
 final class ReceptionTracker {
-    /** What the second one says may correct the first, as at the start ({@link JoinTracker}). */
-    private static final long MOMENT = Duration.ofMillis(300).toNanos();
+    /** Within this time a later report may correct the first, as in {@link JoinTracker}. */
+    private static final long CORRECTION_WINDOW = Duration.ofMillis(300).toNanos();
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** What has been heard, the weakest first. */
-    private enum Word {
+    /** What a peer has reported about this member, from the weakest evidence to the strongest. */
+    private enum Evidence {
         NONE,
-        /** Not listed, or only as of now: that one may be a newcomer itself. */
+        /** The peer does not list this member, or only its current process. The peer may be new itself. */
         UNKNOWN,
         LIVE,
         GONE
     }
 
-    private boolean isFirst = true;
-    private long until = NEVER;
-    private Word strongest = Word.NONE;
+    private boolean isFirstJoin = true;
+    private long windowEnd = NEVER;
+    private Evidence strongest = Evidence.NONE;
     private Reception reception = Reception.NONE;
     private long revision;
 
@@ -35,66 +35,76 @@ final class ReceptionTracker {
         return reception;
     }
 
-    /** Becomes another number whenever {@link #reception} says something new. */
+    /** Returns a number that changes whenever {@link #reception} does. */
     long revision() {
         return revision;
     }
 
-    /** This member may have been missed. Does nothing while that is so already and nobody was met since. */
+    /**
+     * Starts collecting reports again, because peers may have declared this member dead. Does nothing if no report has
+     * arrived since the last call.
+     */
     void begin() {
-        if (until != NEVER) {
-            isFirst = false;
-            until = NEVER;
-            strongest = Word.NONE;
+        if (windowEnd != NEVER) {
+            isFirstJoin = false;
+            windowEnd = NEVER;
+            strongest = Evidence.NONE;
         }
     }
 
-    /** It has nobody in sight, so somebody may have missed it. What was heard just now was the first word of its return. */
+    /**
+     * Records that no peer is alive, so peers may have declared this member dead. Reports that have only just arrived
+     * belong to its return, and are kept.
+     */
     void alone(long now) {
-        if (now >= until) {
+        if (now >= windowEnd) {
             begin();
         }
     }
 
     /**
-     * An exchange has begun with somebody.
+     * Records how a peer lists this member in a push/pull sync.
      *
-     * @param entry what he says of this member, if anything
-     * @param self this member as it was before
+     * @param entry the peer's entry for this member, if it has one
+     * @param self this member before the merge
      */
     void listed(Optional<NodeState> entry, Member self, long now) {
-        hear(entry.map(one -> word(one, self)).orElse(Word.UNKNOWN), entry.map(NodeState::meta), now);
+        recordEvidence(
+                entry.map(state -> classify(state, self)).orElse(Evidence.UNKNOWN), entry.map(NodeState::meta), now);
     }
 
-    /** Somebody says that this member is dead. Of the process before this one, only an exchange tells what it had said. */
+    /** Records a dead message about this member. After a restart, only a sync reveals the previous metadata. */
     void buried(Member self, long now) {
-        hear(Word.GONE, isFirst ? Optional.empty() : Optional.of(self.meta()), now);
+        recordEvidence(Evidence.GONE, isFirstJoin ? Optional.empty() : Optional.of(self.meta()), now);
     }
 
-    private void hear(Word word, Optional<Bytes> meta, long now) {
-        if (until == NEVER) {
-            until = now + MOMENT;
+    private void recordEvidence(Evidence evidence, Optional<Bytes> meta, long now) {
+        if (windowEnd == NEVER) {
+            windowEnd = now + CORRECTION_WINDOW;
         }
         // A dead message carries no metadata, and it can arrive before the push/pull sync that does.
-        boolean addsMeta = word == Word.GONE
+        boolean addsMeta = evidence == Evidence.GONE
                 && reception.meta().isEmpty()
                 && !meta.orElse(Bytes.EMPTY).isEmpty();
-        if (now < until && (word.compareTo(strongest) > 0 || addsMeta)) {
-            Bytes remembered = word == Word.UNKNOWN ? Bytes.EMPTY : meta.orElse(reception.meta());
-            strongest = word;
+        if (now < windowEnd && (evidence.compareTo(strongest) > 0 || addsMeta)) {
+            Bytes remembered = evidence == Evidence.UNKNOWN ? Bytes.EMPTY : meta.orElse(reception.meta());
+            strongest = evidence;
             revision++;
-            reception = new Reception(now, word == Word.LIVE, remembered);
+            reception = new Reception(now, evidence == Evidence.LIVE, remembered);
         }
     }
 
-    /** Of a new process, whose incarnations begin anew, somebody who lists an older one has known the process before it. */
-    private Word word(NodeState entry, Member self) {
+    /**
+     * Classifies an entry. A new process restarts its incarnations, so a peer that lists a higher one, or the same one
+     * with other metadata, knew the previous process.
+     */
+    private Evidence classify(NodeState entry, Member self) {
         if (entry.status().isGone()) {
-            return Word.GONE;
+            return Evidence.GONE;
         }
-        boolean isFromBefore = !isFirst
+        boolean isFromBefore = !isFirstJoin
                 || entry.incarnation() > self.incarnation()
                 || entry.incarnation() == self.incarnation() && !entry.meta().equals(self.meta());
-        return isFromBefore ? Word.LIVE : Word.UNKNOWN;
+        return isFromBefore ? Evidence.LIVE : Evidence.UNKNOWN;
     }
 }

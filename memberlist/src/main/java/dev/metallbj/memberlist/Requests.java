@@ -11,18 +11,19 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * What other threads want of the gossip thread. Of wishes only the newest of each kind is kept, so they need no bound. Any thread.
+ * Holds other threads' requests to the gossip thread. Apart from messages, only the latest request of each kind is
+ * kept, so no limit is needed. Thread-safe.
  */
 final class Requests {
-    /** Messages that wait; they may be lost on their way all the same. */
-    private static final int MESSAGES = 64;
+    /** Further messages are dropped, which is allowed because delivery is best-effort. */
+    private static final int MAX_MESSAGES = 64;
 
     private final AtomicReference<Optional<Bytes>> meta = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<Set<String>>> successions = new AtomicReference<>(Optional.empty());
     private final AtomicReference<OptionalLong> confirm = new AtomicReference<>(OptionalLong.empty());
-    private final ArrayBlockingQueue<Input.Tell> messages = new ArrayBlockingQueue<>(MESSAGES);
-    /** Something is asked for that was not looked at. Set last, and taken back first. */
-    private volatile boolean any;
+    private final ArrayBlockingQueue<Input.Tell> messages = new ArrayBlockingQueue<>(MAX_MESSAGES);
+    /** Whether any request is pending. Set after the request, and cleared before it is read. */
+    private volatile boolean pending;
 
     private volatile boolean open;
     private volatile boolean peers;
@@ -31,7 +32,10 @@ final class Requests {
     private volatile boolean leave;
     private volatile boolean close;
 
-    /** Returns whether this is the first time. From then on the application knows whom to meet, even if there is nobody. */
+    /**
+     * Requests opening the port, and returns whether this is the first call. The application's peer list is valid from
+     * then on, even if it is empty.
+     */
     boolean open() {
         if (open) {
             return false;
@@ -39,28 +43,28 @@ final class Requests {
         peers = true;
         nodes = true;
         open = true;
-        any = true;
+        pending = true;
         return true;
     }
 
     void peersChanged() {
         peers = true;
-        any = true;
+        pending = true;
     }
 
     void nodesChanged() {
         nodes = true;
-        any = true;
+        pending = true;
     }
 
     void rejoin() {
         rejoin = true;
-        any = true;
+        pending = true;
     }
 
     void leave() {
         leave = true;
-        any = true;
+        pending = true;
     }
 
     void close() {
@@ -69,34 +73,34 @@ final class Requests {
 
     void describe(Bytes newMeta) {
         meta.set(Optional.of(newMeta));
-        any = true;
+        pending = true;
     }
 
     void successions(Set<String> nodes) {
         successions.set(Optional.of(Set.copyOf(nodes)));
-        any = true;
+        pending = true;
     }
 
     void confirm(long since) {
         confirm.set(OptionalLong.of(since));
-        any = true;
+        pending = true;
     }
 
     void tell(String node, Bytes content) {
         messages.offer(new Input.Tell(node, content));
-        any = true;
+        pending = true;
     }
 
-    /** Whether there is something to take since the last call, or this member leaves. */
+    /** Returns whether a request has arrived since the last call, or this member is leaving. */
     boolean takeAny() {
-        if (!any) {
+        if (!pending) {
             return leave;
         }
-        any = false;
+        pending = false;
         return true;
     }
 
-    /** Once asked for, for ever. */
+    /** Returns whether {@link #open} was ever called. */
     boolean isOpen() {
         return open;
     }
@@ -110,7 +114,7 @@ final class Requests {
     }
 
     boolean takePeersChanged() {
-        // Taken back before it is acted on: what is said meanwhile is seen the next time.
+        // Cleared before the list is read, so that a concurrent change is seen in the next iteration.
         if (!peers) {
             return false;
         }
@@ -126,7 +130,7 @@ final class Requests {
         return true;
     }
 
-    /** Until {@link #rejoined}. */
+    /** Returns true from {@link #rejoin} until {@link #rejoined}. */
     boolean isRejoining() {
         return rejoin;
     }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The other members as they are published: those that membership knows, and for an hour those that it has forgotten. No strangers. For the gossip
- * thread.
+ * Holds the peers to publish: the state machine's members, and for an hour those that it has forgotten. Unknown members
+ * are excluded. Used by the gossip thread.
  */
 final class Roster {
-    private static final long REMEMBERED = Duration.ofHours(1).toNanos();
+    private static final long RETENTION_TIME = Duration.ofHours(1).toNanos();
 
-    /** So many are remembered: before it is known which nodes there are, others may invent some that come and go. */
+    /** Limits the remembered dead peers, because members can be forged while the node names are not known. */
     private static final int MAX_GONE = 2_048;
 
     private final String self;
@@ -34,12 +34,12 @@ final class Roster {
         this.clock = clock;
     }
 
-    /** By name; the caller copies it. */
+    /** Returns the peers by name. The map is live, so the caller must copy it. */
     Map<String, Member> peers() {
         return peers;
     }
 
-    /** Whether the node was a member in the last hour, or is one. */
+    /** Returns whether the node is a member, or was one in the last hour. */
     boolean knows(String node) {
         return peers.containsKey(node);
     }
@@ -53,22 +53,22 @@ final class Roster {
         return live > 0;
     }
 
-    /** Whether any is not even suspected. */
+    /** Returns whether any peer is live and not suspect. */
     boolean anyAlive() {
         return alive > 0;
     }
 
-    /** How many membership knows, this node included, and no strangers. */
+    /** Returns the number of nodes in the state machine, including this one and excluding unknown members. */
     int known() {
         return known;
     }
 
-    /** Of all that membership knows, this node and strangers included. */
+    /** Returns the number of nodes by status, including this one and unknown members. */
     Map<MemberStatus, Integer> counts() {
         return counts;
     }
 
-    /** Takes over what membership says, and forgets what is old. */
+    /** Copies the state machine's members, and removes the expired peers. */
     void update(Collection<Member> members, long now) {
         counts.clear();
         live = 0;
@@ -80,21 +80,21 @@ final class Roster {
                 continue;
             }
             present.add(member.name());
-            boolean matters = member.isLive() || peers.containsKey(member.name());
-            if (!member.name().equals(self) && matters) {
+            boolean publish = member.isLive() || peers.containsKey(member.name());
+            if (!member.name().equals(self) && publish) {
                 peers.put(member.name(), clock.toNanoTime(member));
                 live += member.isLive() ? 1 : 0;
                 alive += member.status() == MemberStatus.ALIVE ? 1 : 0;
             }
         }
         known = present.size();
-        // Strangers, it has turned out.
+        // These turned out to be unknown members.
         peers.entrySet().removeIf(peer -> peer.getValue().isLive() && !present.contains(peer.getKey()));
         forget(clock.toNanoTime(now));
     }
 
     private void forget(long nanoTime) {
-        peers.values().removeIf(peer -> !peer.isLive() && nanoTime - peer.since() > REMEMBERED);
+        peers.values().removeIf(peer -> !peer.isLive() && nanoTime - peer.since() > RETENTION_TIME);
         Iterator<Member> all = peers.values().iterator();
         while (peers.size() - live > MAX_GONE && all.hasNext()) {
             if (!all.next().isLive()) {
@@ -103,16 +103,16 @@ final class Roster {
         }
     }
 
-    /** Whether two groups of peers say the same; when somebody was heard last changes all the time and does not count. */
-    static boolean sayTheSame(Map<String, Member> some, Map<String, Member> others) {
-        return some.size() == others.size()
-                && some.entrySet().stream().allMatch(entry -> {
-                    Member one = entry.getValue();
-                    Member other = others.get(entry.getKey());
+    /** Compares two sets of peers, ignoring the time of last contact, which changes constantly. */
+    static boolean sayTheSame(Map<String, Member> first, Map<String, Member> second) {
+        return first.size() == second.size()
+                && first.entrySet().stream().allMatch(entry -> {
+                    Member member = entry.getValue();
+                    Member other = second.get(entry.getKey());
                     return other != null
-                            && one.status() == other.status()
-                            && one.since() == other.since()
-                            && one.meta().equals(other.meta());
+                            && member.status() == other.status()
+                            && member.since() == other.since()
+                            && member.meta().equals(other.meta());
                 });
     }
 }

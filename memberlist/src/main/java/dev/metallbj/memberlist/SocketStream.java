@@ -6,17 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Stream} on a TCP socket, with its buffers. For the gossip thread. */
+/** A {@link Stream} on a TCP socket, with its buffers. Used by the gossip thread. */
 final class SocketStream extends Stream {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
 
     final SocketChannel channel;
 
-    /** The answer is what ends it. */
+    /** Whether to close the stream once the response is written. */
     boolean closesWhenSent;
 
     private @Nullable StreamDecoder decoder;
-    private ByteBuffer output = NOTHING;
+    private ByteBuffer output = EMPTY_BUFFER;
     private int received;
     private boolean ended;
 
@@ -25,7 +25,7 @@ final class SocketStream extends Stream {
         this.channel = channel;
     }
 
-    /** Reads no more after this; what was said last has been acted on. */
+    /** Stops reading, because the peer's message has been handled. */
     void end() {
         ended = true;
     }
@@ -40,19 +40,19 @@ final class SocketStream extends Stream {
 
     StreamDecoder.Outcome receive(byte[] bytes, int length) {
         received += length;
-        return decoderOrFail().receive(bytes, 0, length);
+        return requireDecoder().receive(bytes, 0, length);
     }
 
     StreamDecoder.Outcome endOfInput() {
-        return decoderOrFail().end();
+        return requireDecoder().end();
     }
 
-    private StreamDecoder decoderOrFail() {
-        StreamDecoder present = decoder;
-        if (present == null) {
+    private StreamDecoder requireDecoder() {
+        StreamDecoder current = decoder;
+        if (current == null) {
             throw new IllegalStateException("a stream is read before it is connected");
         }
-        return present;
+        return current;
     }
 
     void output(byte[] bytes) {
@@ -67,7 +67,7 @@ final class SocketStream extends Stream {
         return received;
     }
 
-    /** What it holds in memory. */
+    /** Returns the number of buffered bytes. */
     long heldBytes() {
         return (long) received + output.remaining();
     }

@@ -3,31 +3,31 @@ package dev.metallbj.memberlist;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.Message;
 
-/** One TCP connection, for one message each way. For the gossip thread. */
+/** One TCP connection, which carries one message in each direction. Used by the gossip thread. */
 class Stream {
-    /** What it is for. */
+    /** The purpose of a stream. */
     sealed interface Task {
-        /** Another node has connected and says what it wants. */
+        /** Serves a peer's request. */
         record Serve() implements Task {}
 
-        /** Ask whether a member lives. */
+        /** Pings a member. */
         record AskAlive(Message.Ping ping) implements Task {}
 
-        /** Exchange everything. */
+        /** Performs a push/pull sync. */
         record Exchange(boolean join) implements Task {}
     }
 
-    /** Where this node has connected to, or where the other one has connected from. */
+    /** The remote end of the connection. */
     final Endpoint peer;
 
     final Task task;
     final long startedAt;
     long deadline;
-    /** The deadline from the moment on when it is connected. */
+    /** The deadline that applies once the stream is connected. */
     long answerBy;
 
     boolean connected;
-    /** When something last came from the other side. */
+    /** When the peer was last active on this stream. */
     long activeAt;
 
     Stream(Endpoint peer, Task task, long startedAt, long deadline) {

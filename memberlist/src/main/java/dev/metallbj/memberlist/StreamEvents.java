@@ -4,32 +4,32 @@ import dev.metallbj.memberlist.wire.DropReason;
 import dev.metallbj.memberlist.wire.Message;
 import java.util.Optional;
 
-/** What {@link Streams} tell. Called on the gossip thread; may begin other streams. */
+/** Receives the events of a {@link StreamTable}. Called on the gossip thread; may open further streams. */
 interface StreamEvents {
-    /** How a stream of ours ended without an answer. */
+    /** The reasons why an outbound stream ends without a response. */
     enum Failure {
-        /** The other kernel refused the connection. */
+        /** The peer's kernel refused the connection. */
         REFUSED,
-        /** The connection was not made in time, or there is no way. */
+        /** The connection attempt timed out, or there is no route. */
         NOT_CONNECTED,
-        /** Connected, but no answer in time. */
+        /** The stream was connected, but the response timed out. */
         NO_ANSWER,
-        /** The other side closed the connection, or sent what is none of the protocol. */
+        /** The peer closed the connection or sent invalid data. */
         BROKEN
     }
 
-    /** A stream of ours is connected: what to send on it. */
+    /** Returns the request to send on an outbound stream that has just connected. */
     Message connected(Stream stream);
 
-    /** The answer on a stream of ours. */
+    /** Handles the response on an outbound stream. */
     void answered(Stream stream, Message answer);
 
-    /** A stream of ours will have no answer. */
+    /** Handles the failure of an outbound stream. */
     void failed(Stream stream, Failure failure);
 
-    /** Somebody has connected and says this: what to answer; nothing closes the stream. */
+    /** Returns the response to an inbound request, or empty to close the stream. */
     Optional<Message> asked(Stream stream, Message request);
 
-    /** What came on a stream is none of the protocol. */
+    /** Handles data that could not be decoded. */
     void dropped(Stream stream, DropReason reason);
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is said on streams, and what the answers mean. For the gossip thread. */
+/** Creates the requests and responses on streams, and interprets those of peers. Used by the gossip thread. */
 final class StreamHandler implements StreamEvents {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
@@ -27,7 +27,7 @@ final class StreamHandler implements StreamEvents {
                 yield ping;
             }
             case Stream.Task.Exchange(boolean join) -> membership.state().localState(join);
-            case Stream.Task.Serve() -> throw new IllegalStateException("others connect to be served");
+            case Stream.Task.Serve() -> throw new IllegalStateException("an inbound stream cannot send a request");
         };
     }
 
@@ -39,12 +39,12 @@ final class StreamHandler implements StreamEvents {
                     membership.step(new Input.StreamAcked(sequence));
                 }
             }
-            case Stream.Task.Exchange exchange -> exchanged(stream, answer);
+            case Stream.Task.Exchange exchange -> handleSyncResponse(stream, answer);
             case Stream.Task.Serve() -> {}
         }
     }
 
-    private void exchanged(Stream stream, Message answer) {
+    private void handleSyncResponse(Stream stream, Message answer) {
         switch (answer) {
             case Message.PushPull remote -> merge(stream, remote);
             case Message.Failure(String text) -> {
@@ -87,7 +87,7 @@ final class StreamHandler implements StreamEvents {
             case Message.Ping ping
             when membership.state().isForSelf(ping) -> Optional.of(new Message.Ack(ping.sequence(), Bytes.EMPTY));
             case Message.PushPull remote -> {
-                // As it was before: the other side knows what it has just said.
+                // Taken before the merge, because the peer already knows what it has just sent.
                 Message.PushPull own = membership.state().localState(false);
                 merge(stream, remote);
                 yield Optional.of(own);
@@ -95,7 +95,7 @@ final class StreamHandler implements StreamEvents {
             case Message.Failure(String text) -> {
                 LOG.atDebug()
                         .addKeyValue("from", Endpoint.text(stream.peer.address()))
-                        .log("a peer answers with an error: " + printable(text));
+                        .log("a peer sent an error: " + printable(text));
                 yield Optional.empty();
             }
             default -> Optional.empty();
@@ -108,7 +108,7 @@ final class StreamHandler implements StreamEvents {
                 stream.peer.address(), reason, membership.clock().now());
     }
 
-    /** Of a text from outside, what may stand in a log line. */
+    /** Removes control characters from untrusted text and truncates it, for use in a log line. */
     static String printable(String text) {
         StringBuilder safe = new StringBuilder();
         text.codePoints().filter(c -> !Character.isISOControl(c)).limit(200).forEach(safe::appendCodePoint);

@@ -9,16 +9,16 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Tracks the open streams and their deadlines. A subclass moves the messages. For the gossip thread. */
+/** Tracks the open streams and their deadlines. A subclass transports the messages. Used by the gossip thread. */
 abstract class StreamTable<S extends Stream> implements Closeable {
-    /** An exchange in which nothing moves for so long. */
-    private static final long STANDSTILL = 1_000_000_000;
+    /** A push/pull sync without progress for this long counts as stalled. */
+    private static final long STALL_TIMEOUT = 1_000_000_000;
 
     final Meter meter;
     final LoopClock clock;
     final StreamEvents events;
 
-    /** The oldest first. */
+    /** Ordered from oldest to newest. */
     final Set<S> streams = new LinkedHashSet<>();
 
     int inbound;
@@ -32,14 +32,14 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     }
 
     /**
-     * Connects, and tells {@link StreamEvents} what comes of it, maybe before this returns.
+     * Connects, and reports the result to {@link StreamEvents}, possibly before it returns.
      *
-     * @param connectBy the connection is given up then
-     * @param answerBy all is given up then
+     * @param connectBy the deadline for connecting
+     * @param answerBy the deadline for the response
      */
     abstract void dial(Endpoint to, Stream.Task task, long connectBy, long answerBy);
 
-    /** Ends all streams and accepts no new ones; the port stays open. */
+    /** Closes all streams and accepts no new ones, but keeps the port open. */
     abstract void silence();
 
     /**
@@ -50,28 +50,28 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     abstract void release(S stream, boolean wasOpen);
 
     /**
-     * How many exchanges may be begun: those that wait for a connection cost little, the others the whole state. One in which nothing moves
-     * for a while costs nothing either, and must not keep the others waiting.
+     * Returns how many more push/pull syncs may start. Connected ones have a lower limit because each holds the full
+     * state. An idle one does not count as connected, so that it cannot block the rest.
      */
     int roomForExchanges() {
-        long moving = clock.now() - STANDSTILL / 4;
+        long activeSince = clock.now() - STALL_TIMEOUT / 4;
         int connected = 0;
         for (S stream : streams) {
-            boolean costs = stream.connected && stream.activeAt >= moving;
-            connected += costs && stream.task instanceof Stream.Task.Exchange ? 1 : 0;
+            boolean active = stream.connected && stream.activeAt >= activeSince;
+            connected += active && stream.task instanceof Stream.Task.Exchange ? 1 : 0;
         }
         return Math.min(Bounds.EXCHANGES - exchanges, Bounds.CONNECTED_EXCHANGES - connected);
     }
 
     /**
-     * Whether an exchange with this endpoint is going on. One that stands still is ended, and nobody is told: after a partition the kernel
-     * may wait for seconds before it sends again, and a new connection gets through at once.
+     * Returns whether a push/pull sync with this endpoint is in progress. A stalled one is closed without an event:
+     * after a partition the kernel may wait seconds to retransmit, while a new connection succeeds immediately.
      */
     boolean isExchangingWith(Endpoint endpoint) {
-        long standstill = clock.now() - STANDSTILL;
+        long activeSince = clock.now() - STALL_TIMEOUT;
         for (S stream : streams) {
             if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {
-                if (stream.activeAt >= standstill) {
+                if (stream.activeAt >= activeSince) {
                     return true;
                 }
                 close(stream);
@@ -81,7 +81,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
         return false;
     }
 
-    /** When {@link #expire} has something to do. */
+    /** Returns when {@link #expire} must next be called. */
     long nextDeadline() {
         long next = Long.MAX_VALUE;
         if (streams.isEmpty()) {
@@ -93,7 +93,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
         return next;
     }
 
-    /** This process was stopped: all streams get that time back. */
+    /** Extends all deadlines by the length of a process pause. */
     void postpone(long nanos) {
         for (S stream : streams) {
             stream.deadline += nanos;
@@ -101,19 +101,19 @@ abstract class StreamTable<S extends Stream> implements Closeable {
         }
     }
 
-    /** Gives up the streams whose deadline has passed. */
+    /** Closes the streams whose deadline has passed. */
     void expire(long now) {
         if (now < nextDeadline()) {
             return;
         }
         for (S stream : new ArrayList<>(streams)) {
             if (now >= stream.deadline && streams.contains(stream)) {
-                expired(stream);
+                handleTimeout(stream);
             }
         }
     }
 
-    private void expired(S stream) {
+    private void handleTimeout(S stream) {
         if (stream.isInbound()) {
             meter.dropped(Drop.STREAM_TIMEOUT, 1);
             close(stream);
@@ -122,13 +122,13 @@ abstract class StreamTable<S extends Stream> implements Closeable {
         }
     }
 
-    /** Ends all streams, and nobody is told. */
+    /** Closes all streams without an event. */
     void closeStreams() {
         Collection<S> all = new ArrayList<>(streams);
         all.forEach(this::close);
     }
 
-    /** Ends exchanges with one endpoint, and nobody is told. */
+    /** Closes the push/pull syncs with one endpoint without an event. */
     void closeExchange(Endpoint endpoint) {
         for (S stream : new ArrayList<>(streams)) {
             if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {

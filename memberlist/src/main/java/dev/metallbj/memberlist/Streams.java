@@ -23,13 +23,11 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * The TCP socket and all streams, each with a deadline; what they hold together is bounded by {@link Bounds}. For the gossip thread.
- */
+/** Implements {@link StreamTable} with TCP sockets, within the {@link Bounds}. Used by the gossip thread. */
 final class Streams extends StreamTable<SocketStream> {
-    private static final int READ_AT_ONCE = 65_536;
+    private static final int CHUNK_BYTES = 65_536;
 
-    /** After an error (no file descriptors) new connections wait for so long. */
+    /** How long to stop accepting connections after an error, such as running out of file descriptors. */
     private static final long ACCEPT_PAUSE = 100_000_000;
 
     private final AgentSettings settings;
@@ -39,10 +37,10 @@ final class Streams extends StreamTable<SocketStream> {
     private final SelectionKey serverKey;
     private final StreamEncoder encoder;
     private final long timeout;
-    private final byte[] bytes = new byte[READ_AT_ONCE];
+    private final byte[] bytes = new byte[CHUNK_BYTES];
     private final ByteBuffer input = ByteBuffer.wrap(bytes);
 
-    private long held;
+    private long bufferedBytes;
     private long acceptAgainAt = Long.MAX_VALUE;
 
     private Streams(
@@ -85,16 +83,16 @@ final class Streams extends StreamTable<SocketStream> {
             meter.dropped(Drop.TOO_MANY_STREAMS, 1);
             return;
         }
-        Optional<SocketStream> made = outbound(to, task, connectBy);
-        if (made.isEmpty()) {
+        Optional<SocketStream> created = openOutbound(to, task, connectBy);
+        if (created.isEmpty()) {
             return;
         }
-        SocketStream stream = made.get();
+        SocketStream stream = created.get();
         add(stream);
         stream.answerBy = answerBy;
         try {
             if (stream.channel.connect(Addresses.socketAddress(to))) {
-                connected(stream);
+                handleConnected(stream);
             } else {
                 stream.channel.register(selector, SelectionKey.OP_CONNECT, stream);
             }
@@ -105,7 +103,7 @@ final class Streams extends StreamTable<SocketStream> {
         }
     }
 
-    private Optional<SocketStream> outbound(Endpoint to, Stream.Task task, long connectBy) {
+    private Optional<SocketStream> openOutbound(Endpoint to, Stream.Task task, long connectBy) {
         try {
             SocketChannel channel = SocketChannel.open(Addresses.family(settings.bindAddress()));
             SocketStream stream = new SocketStream(channel, to, task, clock.now(), connectBy);
@@ -124,7 +122,7 @@ final class Streams extends StreamTable<SocketStream> {
         return Optional.empty();
     }
 
-    /** The selector says that something can be done for this key. */
+    /** Handles a key that the selector reports as ready. */
     void ready(SelectionKey key) {
         if (key.equals(serverKey)) {
             accept();
@@ -158,28 +156,28 @@ final class Streams extends StreamTable<SocketStream> {
             return;
         }
         if (inbound >= Bounds.INBOUND_STREAMS) {
-            giveUp(Comparator.comparingLong(stream -> stream.startedAt), Drop.TOO_MANY_STREAMS);
+            evict(Comparator.comparingLong(stream -> stream.startedAt), Drop.TOO_MANY_STREAMS);
         }
         SocketStream stream =
                 new SocketStream(channel, Addresses.endpoint(from), new Stream.Task.Serve(), now, now + timeout);
         stream.connected = true;
         stream.decoder(new StreamDecoder(settings.encryption(), Bounds.STREAM));
         add(stream);
-        // Most have sent all they want to say: answered here, they need no turn of their own.
+        // The request has usually arrived already, so reading it now saves a loop iteration.
         read(stream);
         if (streams.contains(stream)) {
-            watch(stream);
+            updateInterest(stream);
         }
     }
 
     private void advance(SocketStream stream, SelectionKey key) {
         try {
             if (key.isValid() && key.isConnectable() && stream.channel.finishConnect()) {
-                connected(stream);
+                handleConnected(stream);
                 return;
             }
         } catch (ConnectException e) {
-            // ETIMEDOUT would be one too, but comes long after every deadline here.
+            // ETIMEDOUT also causes this exception, but only long after every deadline here.
             fail(stream, Failure.REFUSED);
             return;
         } catch (IOException e) {
@@ -194,7 +192,7 @@ final class Streams extends StreamTable<SocketStream> {
         }
     }
 
-    private void connected(SocketStream stream) {
+    private void handleConnected(SocketStream stream) {
         stream.connected = true;
         stream.activeAt = clock.now();
         stream.deadline = stream.answerBy;
@@ -207,41 +205,41 @@ final class Streams extends StreamTable<SocketStream> {
         meter.sent(Transport.TCP, encoded.length);
         long before = stream.heldBytes();
         stream.output(encoded);
-        held += stream.heldBytes() - before;
+        bufferedBytes += stream.heldBytes() - before;
         write(stream);
     }
 
     private void write(SocketStream stream) {
         long before = stream.heldBytes();
         try {
-            writePieces(stream);
+            writeChunks(stream);
         } catch (IOException e) {
-            broken(stream);
+            abort(stream);
             return;
         }
-        held += stream.heldBytes() - before;
+        bufferedBytes += stream.heldBytes() - before;
         if (stream.closesWhenSent && !stream.output().hasRemaining()) {
             close(stream);
         } else {
-            watch(stream);
-            stayWithinBounds();
+            updateInterest(stream);
+            enforceByteLimit();
         }
     }
 
-    /** In pieces: the JDK keeps a buffer of its own, outside of the heap, as long as the largest. */
-    private static void writePieces(SocketStream stream) throws IOException {
+    /** Writes in chunks, because the JDK keeps a direct buffer as large as the largest write. */
+    private static void writeChunks(SocketStream stream) throws IOException {
         ByteBuffer output = stream.output();
         int end = output.limit();
         boolean taken = true;
         while (taken && output.position() < end) {
-            output.limit(Math.min(end, output.position() + READ_AT_ONCE));
+            output.limit(Math.min(end, output.position() + CHUNK_BYTES));
             stream.channel.write(output);
             taken = !output.hasRemaining();
             output.limit(end);
         }
     }
 
-    private void watch(SocketStream stream) {
+    private void updateInterest(SocketStream stream) {
         int interest = (stream.isEnded() ? 0 : SelectionKey.OP_READ)
                 | (stream.output().hasRemaining() ? SelectionKey.OP_WRITE : 0);
         SelectionKey key = stream.channel.keyFor(selector);
@@ -252,7 +250,7 @@ final class Streams extends StreamTable<SocketStream> {
                 key.interestOps(interest);
             }
         } catch (IOException e) {
-            broken(stream);
+            abort(stream);
         }
     }
 
@@ -262,22 +260,22 @@ final class Streams extends StreamTable<SocketStream> {
         try {
             count = stream.channel.read(input);
         } catch (IOException e) {
-            broken(stream);
+            abort(stream);
             return;
         }
         if (count == 0) {
             return;
         }
         Outcome outcome = count < 0 ? stream.endOfInput() : stream.receive(bytes, count);
-        held += Math.max(0, count);
+        bufferedBytes += Math.max(0, count);
         stream.activeAt = clock.now();
         switch (outcome) {
-            case Outcome.Incomplete() -> stayWithinBounds();
+            case Outcome.Incomplete() -> enforceByteLimit();
             case Outcome.Complete(Message message) -> {
                 meter.received(Transport.TCP, stream.receivedBytes());
                 complete(stream, message);
             }
-            case Outcome.Dropped(DropReason reason) -> dropped(stream, reason);
+            case Outcome.Dropped(DropReason reason) -> handleInvalid(stream, reason);
         }
     }
 
@@ -292,16 +290,16 @@ final class Streams extends StreamTable<SocketStream> {
         }
     }
 
-    private void dropped(SocketStream stream, DropReason reason) {
+    private void handleInvalid(SocketStream stream, DropReason reason) {
         stream.end();
-        boolean saidNothing = reason == DropReason.EMPTY && stream.receivedBytes() == 0;
-        if (!saidNothing) {
+        boolean sentNothing = reason == DropReason.EMPTY && stream.receivedBytes() == 0;
+        if (!sentNothing) {
             meter.dropped(reason);
             events.dropped(stream, reason);
         }
         if (!stream.isInbound()) {
             fail(stream, Failure.BROKEN);
-        } else if (saidNothing || reason == DropReason.TRUNCATED) {
+        } else if (sentNothing || reason == DropReason.TRUNCATED) {
             close(stream);
         } else {
             stream.closesWhenSent = true;
@@ -309,7 +307,7 @@ final class Streams extends StreamTable<SocketStream> {
         }
     }
 
-    private void broken(SocketStream stream) {
+    private void abort(SocketStream stream) {
         if (stream.isInbound()) {
             close(stream);
         } else {
@@ -317,18 +315,18 @@ final class Streams extends StreamTable<SocketStream> {
         }
     }
 
-    private void stayWithinBounds() {
-        while (held > Bounds.STREAM_BYTES && !streams.isEmpty()) {
-            giveUp(Comparator.comparingLong(SocketStream::heldBytes).reversed(), Drop.STREAM_BYTES);
+    private void enforceByteLimit() {
+        while (bufferedBytes > Bounds.STREAM_BYTES && !streams.isEmpty()) {
+            evict(Comparator.comparingLong(SocketStream::heldBytes).reversed(), Drop.STREAM_BYTES);
         }
     }
 
-    /** The first in this order goes; an exchange of our own is as good a candidate when it is the largest. */
-    private void giveUp(Comparator<SocketStream> order, Drop reason) {
+    /** Closes the first stream in the given order. The byte limit applies to outbound streams too. */
+    private void evict(Comparator<SocketStream> order, Drop reason) {
         Predicate<SocketStream> candidate = reason == Drop.TOO_MANY_STREAMS ? Stream::isInbound : stream -> true;
         streams.stream().filter(candidate).min(order).ifPresent(stream -> {
             meter.dropped(reason, 1);
-            broken(stream);
+            abort(stream);
         });
     }
 
@@ -362,12 +360,12 @@ final class Streams extends StreamTable<SocketStream> {
     @Override
     void release(SocketStream stream, boolean wasOpen) {
         if (wasOpen) {
-            held -= stream.heldBytes();
+            bufferedBytes -= stream.heldBytes();
         }
         try {
             stream.channel.close();
         } catch (IOException e) {
-            // Nothing is left to be done for it.
+            // The stream is being discarded anyway.
         }
     }
 }

@@ -22,20 +22,20 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Seeded mutations of good packets and streams against a running agent; {@code -Dfuzz.inputs=N} sets how many. What names other hosts names
- * documentation addresses, and a socket bound to loopback cannot send there.
+ * Sends seeded mutations of valid packets and streams to a running agent; {@code -Dfuzz.inputs=N} sets how many. The
+ * messages contain documentation addresses, which a socket bound to loopback cannot reach.
  */
 class AgentFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 50_000) / 5;
     private static final long SEED = Long.getLong("fuzz.seed", 7946);
 
-    /** As many as certainly fit into the kernel's buffer. */
+    /** Few enough packets to fit into the kernel's buffer. */
     private static final int BURST = 50;
 
     private final Mutations mutations = new Mutations(new Random(SEED));
 
     @Test
-    void noDatagramStopsTheLoop() throws IOException {
+    void mutatedDatagramsDoNotStopTheAgent() throws IOException {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF);
                 DatagramSocket socket = new DatagramSocket(0)) {
             TestAgent one = group.get(0);
@@ -48,18 +48,18 @@ class AgentFuzzTest {
                 double least = before + 0.9 * sent;
                 Until.holds(
                         TestGroup.SOON,
-                        () -> "the loop does not read on",
+                        () -> "the agent stopped reading",
                         () -> one.metric("packets_received_total{transport=\"udp\"}") >= least);
             }
             assertEquals(0, one.metric("drops_total{reason=\"internal_error\"}"));
             assertTrue(one.metric("drops_total{reason=\"truncated\"}") > INPUTS / 100.0, "mutations have no effect");
             Until.holds(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
-            assertTrue(answers(one), "a ping is answered");
+            assertTrue(acksPing(one), "the agent must ack a ping");
         }
     }
 
     @Test
-    void noStreamStopsTheLoop() throws IOException {
+    void mutatedStreamsDoNotStopTheAgent() throws IOException {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {
             TestAgent one = group.get(0);
             List<byte[]> seeds = Mutations.streams();
@@ -69,14 +69,16 @@ class AgentFuzzTest {
                     stream.getOutputStream().write(mutations.of(seeds));
                     stream.shutdownOutput();
                     stream.getInputStream().readAllBytes();
-                } catch (SocketException reset) {
-                    // It need not listen to the end.
+                } catch (SocketException e) {
+                    // The agent may close the stream before it has read everything.
                 }
             }
             assertEquals(0, one.metric("drops_total{reason=\"internal_error\"}"));
-            assertTrue(one.metric("packets_received_total{transport=\"tcp\"}") > INPUTS / 800.0, "too wild");
+            assertTrue(
+                    one.metric("packets_received_total{transport=\"tcp\"}") > INPUTS / 800.0,
+                    "too few mutations are valid");
             Until.holds(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
-            assertTrue(answers(one), "a ping is answered");
+            assertTrue(acksPing(one), "the agent must ack a ping");
         }
     }
 
@@ -85,7 +87,7 @@ class AgentFuzzTest {
                 bytes, bytes.length, Addresses.socketAddress(new Endpoint(to.address, AgentSettings.PORT)));
     }
 
-    private static boolean answers(TestAgent agent) throws IOException {
+    private static boolean acksPing(TestAgent agent) throws IOException {
         byte[] ping = new DatagramEncoder(Encryption.OFF, false)
                 .encode(
                         List.of(MessageEncoder.encode(new Message.Ping(0xabcdef, agent.node, ReplyTo.SENDER))),

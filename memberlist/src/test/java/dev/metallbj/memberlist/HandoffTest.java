@@ -13,22 +13,22 @@ import dev.metallbj.memberlist.wire.Versions;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 
-/** The order in which news is looked at. */
+/** Checks the order in which received updates are processed. */
 class HandoffTest {
     private static final InetAddress ADDRESS = InetAddress.ofLiteral("192.0.2.1");
 
     private final Handoff handoff = new Handoff(2);
 
     @Test
-    void aliveComesFirstAndTheNewestOfEach() {
-        Input.Received suspect = news(new Message.Suspect(1, "a", "b"));
-        Input.Received dead = news(new Message.Dead(1, "a", "b"));
-        Input.Received older = news(alive(2));
-        Input.Received newer = news(alive(3));
+    void returnsAliveUpdatesFirstAndEachKindNewestFirst() {
+        Input.Received suspect = received(new Message.Suspect(1, "a", "b"));
+        Input.Received dead = received(new Message.Dead(1, "a", "b"));
+        Input.Received older = received(alive(2));
+        Input.Received newer = received(alive(3));
         for (Input.Received one : new Input.Received[] {suspect, older, dead, newer}) {
             assertTrue(handoff.add(one));
         }
-        assertFalse(handoff.add(news(alive(4))), "no more than two");
+        assertFalse(handoff.add(received(alive(4))), "no more than two");
         assertEquals(newer, handoff.takeNewest());
         assertEquals(older, handoff.takeNewest());
         assertEquals(dead, handoff.takeNewest());
@@ -40,7 +40,7 @@ class HandoffTest {
         return new Message.Alive(incarnation, "a", Bytes.of(ADDRESS), 7946, Bytes.EMPTY, Versions.MEMBERLIST);
     }
 
-    private static Input.Received news(Message message) {
+    private static Input.Received received(Message message) {
         return new Input.Received(new Endpoint(ADDRESS, 7946), message);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Peers that hold streams, or send more than anybody needs. */
+/** Checks the limits for peers that hold streams open or send too much data. */
 class HostileTest {
     private static final Duration SOON = TestGroup.SOON;
 
@@ -35,7 +35,7 @@ class HostileTest {
     }
 
     @Test
-    void streamsThatAreHeldOpenKeepNobodyOut() throws IOException {
+    void idleStreamsDoNotPreventAJoin() throws IOException {
         TestAgent one = group.add("node-1", Encryption.OFF).open();
         Until.holds(SOON, one::toString, () -> canConnect(one));
         int held = Bounds.INBOUND_STREAMS + 8;
@@ -51,8 +51,8 @@ class HostileTest {
     }
 
     @Test
-    void aStreamThatDoesNotSayAnythingEnds() throws IOException {
-        TestAgent one = group.add("node-1", Loopback.next(), Encryption.OFF, impatient());
+    void anIncompleteStreamTimesOut() throws IOException {
+        TestAgent one = group.add("node-1", Loopback.next(), Encryption.OFF, shortTcpTimeout());
         one.open();
         Until.holds(SOON, one::toString, () -> canConnect(one));
         Socket slow = send(one, new byte[] {6, (byte) 0x83});
@@ -63,9 +63,9 @@ class HostileTest {
         assertEquals(1, one.metric("drops_total{reason=\"stream_timeout\"}"));
     }
 
-    /** Three connections are within the number allowed, but hold more together than the heap has for them. */
+    /** The connections are within the count limit, but together exceed the byte limit. */
     @Test
-    void whatStreamsHoldTogetherIsBounded() throws IOException {
+    void theTotalBufferedBytesAreLimited() throws IOException {
         TestAgent one = group.add("node-1", Encryption.OFF).open();
         Until.holds(SOON, one::toString, () -> canConnect(one));
         for (int i = 0; i < 4; i++) {
@@ -75,7 +75,7 @@ class HostileTest {
     }
 
     @Test
-    void lengthsThatLieAreRefusedBeforeAnythingIsRead() throws IOException {
+    void anExcessiveLengthIsRejectedBeforeTheContentArrives() throws IOException {
         TestAgent one = group.add("node-1", TestAgent.key("secret")).open();
         Until.holds(SOON, one::toString, () -> canConnect(one));
         send(one, new byte[] {10, 0x7f, 0, 0, 0});
@@ -83,14 +83,14 @@ class HostileTest {
     }
 
     @Test
-    void tooMuchForOneStreamIsRefused() throws IOException {
+    void anOversizedStreamIsRejected() throws IOException {
         TestAgent one = group.add("node-1", Encryption.OFF).open();
         Until.holds(SOON, one::toString, () -> canConnect(one));
         sendUnlessClosed(one, unfinishedCompression(Bounds.STREAM.maxContent() + 100_000));
         Until.holds(SOON, one::toString, () -> one.metric("drops_total{reason=\"too_large\"}") >= 1);
     }
 
-    /** A compress envelope whose content is longer than what follows. */
+    /** Returns a compression envelope whose declared length exceeds its content. */
     private static byte[] unfinishedCompression(int size) {
         ByteBuffer bytes = ByteBuffer.allocate(size);
         bytes.put((byte) 9).put((byte) 0x82);
@@ -135,12 +135,12 @@ class HostileTest {
             for (int at = 0; at < bytes.length; at += 50_000) {
                 socket.getOutputStream().write(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + 50_000)));
             }
-        } catch (SocketException closed) {
-            // As it should be.
+        } catch (SocketException e) {
+            // Expected when the agent enforces a limit.
         }
     }
 
-    private static Parameters impatient() {
+    private static Parameters shortTcpTimeout() {
         Parameters fast = Parameters.FAST;
         return new Parameters(
                 Duration.ofMillis(500),

@@ -14,96 +14,96 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The start rule in made-up time. */
+/** Checks the join phases in virtual time. */
 class JoinTrackerTest {
     private static final long MILLI = Duration.ofMillis(1).toNanos();
     private static final Endpoint TWO = new Endpoint(InetAddress.ofLiteral("192.0.2.2"), 7946);
     private static final Endpoint THREE = new Endpoint(InetAddress.ofLiteral("192.0.2.3"), 7946);
 
-    private final JoinTracker rule = new JoinTracker();
+    private final JoinTracker tracker = new JoinTracker();
 
     @Test
-    void everyPeerIsAskedEveryFifthOfASecond() {
-        rule.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
-        assertEquals(Set.of(TWO, THREE), Set.copyOf(rule.ask(0)));
+    void contactsEveryPeerEvery200Milliseconds() {
+        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
+        assertEquals(Set.of(TWO, THREE), Set.copyOf(tracker.ask(0)));
         assertEquals(List.of(), ask(199));
-        assertEquals(200 * MILLI, rule.wakeAt());
+        assertEquals(200 * MILLI, tracker.wakeAt());
         assertEquals(2, ask(200).size());
     }
 
     @Test
-    void aPeerThatTurnsUpLateHasItsOwnTwoSeconds() {
-        rule.peersAre(Map.of("node-2", TWO), 0);
+    void aPeerListedLaterGetsItsOwnTimeout() {
+        tracker.peersAre(Map.of("node-2", TWO), 0);
         ask(0);
-        rule.peersAre(Map.of("node-2", TWO, "node-3", THREE), 1_000 * MILLI);
+        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 1_000 * MILLI);
         ask(1_000);
         assertEquals(Phase.STARTING, after(2_500));
         assertEquals(Phase.ALONE, after(3_000));
-        assertEquals(3_000 * MILLI, rule.since());
-        assertEquals(List.of(), ask(3_200), "membership goes on trying");
+        assertEquals(3_000 * MILLI, tracker.since());
+        assertEquals(List.of(), ask(3_200), "the state machine takes over the retries");
     }
 
-    /** What the second peer says may correct what is known from before the cable was out. */
+    /** The second peer's state may correct what this member knew before a network outage. */
     @Test
-    void theFirstSuccessWaitsAMomentForTheOthers() {
-        rule.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
+    void waitsBrieflyForOtherPeersAfterTheFirstSync() {
+        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
         ask(0);
-        rule.failedOrDone(TWO);
-        rule.met(10 * MILLI);
-        assertFalse(rule.update(10 * MILLI, Set.of("node-2")::contains, true), "node-3 may still answer");
-        assertFalse(rule.update(309 * MILLI, Set.of("node-2")::contains, true));
-        assertTrue(rule.update(310 * MILLI, Set.of("node-2")::contains, true));
-        assertEquals(Phase.JOINED, rule.phase());
-    }
-
-    @Test
-    void nothingIsWaitedForWhenAllAreLiveOrHaveRefused() {
-        rule.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
-        ask(0);
-        rule.failedOrDone(THREE);
-        rule.met(10 * MILLI);
-        assertTrue(rule.update(10 * MILLI, Set.of("node-2")::contains, true));
+        tracker.failedOrDone(TWO);
+        tracker.met(10 * MILLI);
+        assertFalse(tracker.update(10 * MILLI, Set.of("node-2")::contains, true), "node-3 may still answer");
+        assertFalse(tracker.update(309 * MILLI, Set.of("node-2")::contains, true));
+        assertTrue(tracker.update(310 * MILLI, Set.of("node-2")::contains, true));
+        assertEquals(Phase.JOINED, tracker.phase());
     }
 
     @Test
-    void anExchangeWithSomebodyWhoIsNoMemberIsNotEnough() {
-        rule.peersAre(Map.of("node-2", TWO), 0);
+    void joinsImmediatelyWhenAllPeersAreLiveOrFailed() {
+        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
         ask(0);
-        rule.met(10 * MILLI);
-        assertFalse(rule.update(1_000 * MILLI, node -> false, false));
+        tracker.failedOrDone(THREE);
+        tracker.met(10 * MILLI);
+        assertTrue(tracker.update(10 * MILLI, Set.of("node-2")::contains, true));
+    }
+
+    @Test
+    void aSyncWithANonMemberIsNotAJoin() {
+        tracker.peersAre(Map.of("node-2", TWO), 0);
+        ask(0);
+        tracker.met(10 * MILLI);
+        assertFalse(tracker.update(1_000 * MILLI, node -> false, false));
         assertEquals(Phase.ALONE, after(2_000));
     }
 
     @Test
-    void hearsayEndsBeingAloneButNotStarting() {
-        rule.turnedUp(0);
-        rule.peersAre(Map.of("node-2", TWO), 0);
+    void aGossipedMemberEndsTheAlonePhaseButNotTheStartingPhase() {
+        tracker.turnedUp(0);
+        tracker.peersAre(Map.of("node-2", TWO), 0);
         ask(0);
-        assertFalse(rule.update(500 * MILLI, Set.of("node-2")::contains, true));
+        assertFalse(tracker.update(500 * MILLI, Set.of("node-2")::contains, true));
         assertEquals(Phase.ALONE, after(2_000));
-        rule.turnedUp(2_100 * MILLI);
-        assertTrue(rule.update(2_100 * MILLI, Set.of("node-2")::contains, true));
-        assertEquals(Phase.JOINED, rule.phase());
+        tracker.turnedUp(2_100 * MILLI);
+        assertTrue(tracker.update(2_100 * MILLI, Set.of("node-2")::contains, true));
+        assertEquals(Phase.JOINED, tracker.phase());
     }
 
     @Test
-    void startingAnewForgetsWhoAnswered() {
-        rule.peersAre(Map.of(), 0);
+    void aRestartForgetsEarlierSyncs() {
+        tracker.peersAre(Map.of(), 0);
         assertEquals(Phase.ALONE, after(0));
-        rule.peersAre(Map.of("node-2", TWO), 0);
-        rule.met(0);
-        rule.restart(1_000 * MILLI);
-        assertEquals(Phase.STARTING, rule.phase());
-        assertTrue(rule.needsSuccess());
-        assertFalse(rule.update(1_000 * MILLI, Set.of("node-2")::contains, true), "it may be known from before");
+        tracker.peersAre(Map.of("node-2", TWO), 0);
+        tracker.met(0);
+        tracker.restart(1_000 * MILLI);
+        assertEquals(Phase.STARTING, tracker.phase());
+        assertTrue(tracker.needsSuccess());
+        assertFalse(tracker.update(1_000 * MILLI, Set.of("node-2")::contains, true), "the live status may be stale");
     }
 
     private Collection<Endpoint> ask(long millis) {
-        return rule.ask(millis * MILLI);
+        return tracker.ask(millis * MILLI);
     }
 
     private Phase after(long millis) {
-        rule.update(millis * MILLI, node -> false, false);
-        return rule.phase();
+        tracker.update(millis * MILLI, node -> false, false);
+        return tracker.phase();
     }
 }

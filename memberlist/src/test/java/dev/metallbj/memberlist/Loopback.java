@@ -2,7 +2,7 @@ package dev.metallbj.memberlist;
 
 import java.net.InetAddress;
 
-/** Addresses of 127.0.0.0/8 that no other test run on this machine uses at the same time. */
+/** Allocates addresses in 127.0.0.0/8 that concurrent test runs on this machine do not use. */
 final class Loopback {
 
     private static final String PREFIX = prefix();
@@ -10,12 +10,12 @@ final class Loopback {
 
     private Loopback() {}
 
-    /** Another one at each call. */
+    /** Returns a new address. */
     static synchronized InetAddress next() {
         return InetAddress.ofLiteral(PREFIX + ++last);
     }
 
-    /** 127, then 16 bits of the process's number. */
+    /** Derives the second and third bytes from the process ID. */
     private static String prefix() {
         int process = (int) (ProcessHandle.current().pid() & 0x7fff) | 0x8000;
         return "127." + (process >> 8) + "." + (process & 0xff) + ".";

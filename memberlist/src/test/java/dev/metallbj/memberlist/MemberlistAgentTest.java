@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Agents among themselves, with real sockets on loopback. */
+/** Tests groups of agents with real sockets on loopback. */
 class MemberlistAgentTest {
     private static final Duration SOON = TestGroup.SOON;
 
     @Test
-    void membersFindEachOtherAndReadWhatTheySay() {
+    void membersJoinAndShareMetadata() {
         try (TestGroup group = TestGroup.of(3, TestAgent.key("secret"))) {
             TestAgent one = group.get(0);
             assertEquals(Set.of("node-2", "node-3"), one.view().peers().keySet());
@@ -39,7 +39,7 @@ class MemberlistAgentTest {
     }
 
     @Test
-    void whatIsSaidAgainChangesNothing() {
+    void repeatedRequestsDoNotChangeTheView() {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {
             TestAgent one = group.get(0);
             Until.sleep(100);
@@ -56,19 +56,20 @@ class MemberlistAgentTest {
         }
     }
 
-    /** A process that is gone leaves a port that refuses: no need to wait for a suspicion to end. */
+    /** The port of a dead process refuses connections, so there is no need to wait for a suspicion to expire. */
     @Test
-    void aKilledMemberIsDeadAtOnceAndAliveWhenItIsBack() {
+    void aKilledMemberIsDeclaredDeadQuicklyAndCanRejoin() {
         try (TestGroup group = TestGroup.of(3, TestAgent.key("secret"))) {
             TestAgent one = group.get(0);
             TestAgent killed = group.get(2);
-            // A round of probes, so that its port is known to accept.
+            // Waits for a round of probes, so that the port is known to accept connections.
             Until.sleep(500);
             long heardBefore = System.nanoTime();
             killed.close();
             Until.holds(Duration.ofSeconds(3), group::toString, () -> one.sees("node-3", MemberStatus.DEAD));
-            assertEquals(TestAgent.META, one.peer("node-3").meta(), "is still needed");
-            assertTrue(one.peer("node-3").heardAt() - heardBefore < 1_000_000_000, "heard of when it died");
+            assertEquals(TestAgent.META, one.peer("node-3").meta(), "a dead member keeps its metadata");
+            assertTrue(
+                    one.peer("node-3").heardAt() - heardBefore < 1_000_000_000, "the time of last contact is too late");
             assertEquals(Phase.JOINED, one.view().phase());
             group.add("node-3", killed.address, TestAgent.key("secret"), Parameters.FAST)
                     .open();
@@ -77,7 +78,7 @@ class MemberlistAgentTest {
     }
 
     @Test
-    void whoLeavesIsKnownToHaveLeftAndIsQuietThen() throws InterruptedException {
+    void aLeavingMemberNotifiesTheGroupAndStopsSending() throws InterruptedException {
         try (TestGroup group = TestGroup.of(3, Encryption.OFF)) {
             TestAgent leaving = group.get(0);
             leaving.agent.leave();
@@ -87,14 +88,14 @@ class MemberlistAgentTest {
             }
             double sent = leaving.metric("packets_sent_total{transport=\"udp\"}");
             Until.sleep(300);
-            assertEquals(sent, leaving.metric("packets_sent_total{transport=\"udp\"}"), "it is quiet");
+            assertEquals(sent, leaving.metric("packets_sent_total{transport=\"udp\"}"), "it must stop sending");
             assertEquals(Long.MAX_VALUE, leaving.agent.dueAt());
         }
     }
 
-    /** Two halves that had nothing to do with each other, each with its own view, as after a partition. */
+    /** The two groups have never had contact, as after a partition. */
     @Test
-    void twoGroupsBecomeOne() {
+    void twoGroupsMerge() {
         Encryption key = TestAgent.key("secret");
         try (TestGroup one = TestGroup.of(2, key);
                 TestGroup other = new TestGroup()) {
@@ -116,7 +117,7 @@ class MemberlistAgentTest {
     }
 
     @Test
-    void leavingBeforeTheStartIsDoneAtOnce() throws InterruptedException {
+    void leavingBeforeThePortOpensCompletesImmediately() throws InterruptedException {
         try (TestGroup group = new TestGroup()) {
             TestAgent one = group.add("node-1", Encryption.OFF);
             one.agent.leave();
@@ -124,7 +125,7 @@ class MemberlistAgentTest {
         }
     }
 
-    /** What an application looks at to see whether this process gets enough CPU. */
+    /** An application uses this time to detect CPU starvation. */
     @Test
     void theNextDueTimeIsAheadWhileTheLoopKeepsUp() {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a user can put right is said once, with names. */
+/** Checks that problems a user can fix are reported once, with names and addresses. */
 class ProblemsTest {
     private static final Duration SOON = TestGroup.SOON;
 
     @Test
-    void anotherKeyIsNamedOnBothSides() {
+    void bothSidesReportDifferentKeys() {
         try (TestGroup group = new TestGroup()) {
             TestAgent one = group.add("node-1", TestAgent.key("one")).open();
             TestAgent two = group.add("node-2", TestAgent.key("two")).open();
@@ -28,14 +28,14 @@ class ProblemsTest {
             assertTrue(one.messages.getFirst().contains(two.addressText()), one::toString);
             Until.sleep(500);
             assertEquals(
-                    1, one.problems.stream().filter(Problem.WRONG_KEY::equals).count(), "said once");
-            assertTrue(one.metric("drops_total{reason=\"wrong_key\"}") > 1, "counted always");
+                    1, one.problems.stream().filter(Problem.WRONG_KEY::equals).count(), "reported once");
+            assertTrue(one.metric("drops_total{reason=\"wrong_key\"}") > 1, "counted every time");
             assertFalse(one.seesAnybody());
         }
     }
 
     @Test
-    void aKeyAgainstNoKeyIsNamedOnBothSides() {
+    void bothSidesReportAMissingKey() {
         try (TestGroup group = new TestGroup()) {
             TestAgent one = group.add("node-1", TestAgent.key("one")).open();
             TestAgent two = group.add("node-2", Encryption.OFF).open();
@@ -49,7 +49,7 @@ class ProblemsTest {
     }
 
     @Test
-    void twoNodesOfOneNameAreNamedAndTheFirstStays() {
+    void aNameConflictIsReportedAndTheFirstMemberStays() {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {
             TestAgent one = group.get(0);
             TestAgent two = group.get(1);
@@ -70,26 +70,26 @@ class ProblemsTest {
     }
 
     @Test
-    void eachProblemIsSaidAgainOnlyAfterTenMinutes() {
-        List<String> said = new java.util.ArrayList<>();
-        ProblemLog log = new ProblemLog(Meter.NONE, (problem, text) -> said.add(text), ignored -> {});
+    void aProblemIsReportedAgainOnlyAfterTenMinutes() {
+        List<String> reports = new java.util.ArrayList<>();
+        ProblemLog log = new ProblemLog(Meter.NONE, (problem, text) -> reports.add(text), ignored -> {});
         long tenMinutes = Duration.ofMinutes(10).toNanos();
         log.report(Problem.WRONG_KEY, "a", 0, () -> "a1");
         log.report(Problem.WRONG_KEY, "a", tenMinutes - 1, () -> "a2");
         log.report(Problem.WRONG_KEY, "b", 5, () -> "b");
         log.report(Problem.WRONG_KEY, "a", tenMinutes, () -> "a3");
-        assertEquals(List.of("a1", "b", "a3"), said);
+        assertEquals(List.of("a1", "b", "a3"), reports);
     }
 
     @Test
-    void whatIsPresentIsToldWhenItChanges() {
-        List<List<PresentProblem>> told = new java.util.ArrayList<>();
-        ProblemLog log = new ProblemLog(Meter.NONE, (problem, text) -> {}, told::add);
+    void ongoingProblemsArePublishedWhenTheyChange() {
+        List<List<PresentProblem>> published = new java.util.ArrayList<>();
+        ProblemLog log = new ProblemLog(Meter.NONE, (problem, text) -> {}, published::add);
         long second = Duration.ofSeconds(1).toNanos();
         log.conclude(0);
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), published);
         for (int i = 0; i < 1_000; i++) {
-            log.report(Problem.WRONG_KEY, "invented " + i, i, () -> "by somebody");
+            log.report(Problem.WRONG_KEY, "forged " + i, i, () -> "wrong key");
         }
         log.report(Problem.STRANGERS, Problem.STRANGERS, 0, () -> "too many");
         log.conclude(second);
@@ -98,7 +98,7 @@ class ProblemsTest {
         log.conclude(40 * second);
         log.conclude(41 * second);
         log.conclude(60 * second);
-        assertEquals(List.of(65, 1, 0), told.stream().map(List::size).toList());
-        assertEquals(List.of(new PresentProblem(Problem.STRANGERS, "", "too many")), told.get(1));
+        assertEquals(List.of(65, 1, 0), published.stream().map(List::size).toList());
+        assertEquals(List.of(new PresentProblem(Problem.STRANGERS, "", "too many")), published.get(1));
     }
 }

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example in the README is compiled and run as it stands there, but for the addresses, which another program may use. */
+/** Compiles and runs the README's example. Only its addresses are replaced, because they may be in use. */
 class ReadmeTest {
     private static final String BEGIN = "```java\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theExampleRuns() throws IOException, InterruptedException {
@@ -23,9 +23,9 @@ class ReadmeTest {
         String example = page.substring(begin, page.indexOf("```", begin))
                 .replace("127.0.0.1", Endpoint.text(Loopback.next()))
                 .replace("127.0.0.2", Endpoint.text(Loopback.next()));
-        Path source = Files.writeString(folder.resolve("Example.java"), example);
+        Path source = Files.writeString(directory.resolve("Example.java"), example);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process program = new ProcessBuilder(
+        Process process = new ProcessBuilder(
                         java,
                         "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"),
                         "-cp",
@@ -33,7 +33,7 @@ class ReadmeTest {
                         source.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        assertEquals("b is ALIVE", program.inputReader().readLine());
-        assertEquals(0, program.waitFor());
+        assertEquals("b is ALIVE", process.inputReader().readLine());
+        assertEquals(0, process.waitFor());
     }
 }

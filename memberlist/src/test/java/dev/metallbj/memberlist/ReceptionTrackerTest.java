@@ -13,88 +13,88 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the others say of a member that comes to them, in made-up time. */
+/** Checks in virtual time how peers' reports about a joining member are interpreted. */
 class ReceptionTrackerTest {
     private static final long MILLI = Duration.ofMillis(1).toNanos();
     private static final Endpoint ADDRESS = new Endpoint(InetAddress.ofLiteral("192.0.2.1"), 7946);
     private static final Bytes OLD = TestAgent.meta(1);
     private static final Bytes NEW = TestAgent.meta(2);
 
-    private final ReceptionTracker arrival = new ReceptionTracker();
+    private final ReceptionTracker tracker = new ReceptionTracker();
     private long incarnation = 1;
 
     @Test
-    void aNewProcessIsHeldForLiveWhereTheOneBeforeItIsListed() {
-        assertEquals(Reception.NONE, arrival.reception());
-        hear(5, MemberStatus.ALIVE, OLD, 4);
-        assertEquals(new Reception(5 * MILLI, true, OLD), arrival.reception());
-        hear(6, MemberStatus.SUSPECT, NEW, 1);
-        assertEquals(5 * MILLI, arrival.reception().at(), "its own news");
+    void aRestartedProcessWasLiveIfAPeerListsItsPredecessor() {
+        assertEquals(Reception.NONE, tracker.reception());
+        receiveEntry(5, MemberStatus.ALIVE, OLD, 4);
+        assertEquals(new Reception(5 * MILLI, true, OLD), tracker.reception());
+        receiveEntry(6, MemberStatus.SUSPECT, NEW, 1);
+        assertEquals(5 * MILLI, tracker.reception().at(), "an echo of its own update");
     }
 
     @Test
-    void aNewcomerWhoKnowsNobodySaysNothing() {
-        arrival.listed(Optional.empty(), self(), 5 * MILLI);
-        assertEquals(new Reception(5 * MILLI, false, Bytes.EMPTY), arrival.reception());
-        hear(6, MemberStatus.ALIVE, NEW, 1);
-        assertEquals(5 * MILLI, arrival.reception().at());
-        hear(7, MemberStatus.ALIVE, OLD, 1);
-        assertEquals(new Reception(7 * MILLI, true, OLD), arrival.reception());
+    void aPeerWithoutAnEntryIsOverriddenByOneWithAnOldEntry() {
+        tracker.listed(Optional.empty(), self(), 5 * MILLI);
+        assertEquals(new Reception(5 * MILLI, false, Bytes.EMPTY), tracker.reception());
+        receiveEntry(6, MemberStatus.ALIVE, NEW, 1);
+        assertEquals(5 * MILLI, tracker.reception().at());
+        receiveEntry(7, MemberStatus.ALIVE, OLD, 1);
+        assertEquals(new Reception(7 * MILLI, true, OLD), tracker.reception());
     }
 
     @Test
-    void whoHasBuriedItIsRightWhateverTheOthersSay() {
-        hear(5, MemberStatus.ALIVE, OLD, 4);
-        hear(6, MemberStatus.DEAD, OLD, 4);
-        hear(7, MemberStatus.ALIVE, OLD, 4);
-        assertEquals(new Reception(6 * MILLI, false, OLD), arrival.reception());
+    void aDeadEntryOverridesLiveEntries() {
+        receiveEntry(5, MemberStatus.ALIVE, OLD, 4);
+        receiveEntry(6, MemberStatus.DEAD, OLD, 4);
+        receiveEntry(7, MemberStatus.ALIVE, OLD, 4);
+        assertEquals(new Reception(6 * MILLI, false, OLD), tracker.reception());
     }
 
     @Test
-    void afterAMomentTheOthersOnlyAnswerWhatItSays() {
-        hear(5, MemberStatus.ALIVE, OLD, 4);
-        hear(305, MemberStatus.DEAD, OLD, 4);
-        arrival.buried(self(), 400 * MILLI);
-        assertEquals(5 * MILLI, arrival.reception().at());
+    void reportsAfterTheCorrectionWindowAreIgnored() {
+        receiveEntry(5, MemberStatus.ALIVE, OLD, 4);
+        receiveEntry(305, MemberStatus.DEAD, OLD, 4);
+        tracker.buried(self(), 400 * MILLI);
+        assertEquals(5 * MILLI, tracker.reception().at());
     }
 
     @Test
-    void eachTimeThatItComesItIsToldAnew() {
-        hear(5, MemberStatus.LEFT, OLD, 4);
-        assertEquals(new Reception(5 * MILLI, false, OLD), arrival.reception());
-        arrival.begin();
-        arrival.begin();
+    void eachRejoinGetsANewReception() {
+        receiveEntry(5, MemberStatus.LEFT, OLD, 4);
+        assertEquals(new Reception(5 * MILLI, false, OLD), tracker.reception());
+        tracker.begin();
+        tracker.begin();
         incarnation = 9;
-        hear(9_000, MemberStatus.ALIVE, NEW, 9);
-        assertEquals(new Reception(9_000 * MILLI, true, NEW), arrival.reception(), "nobody has missed it");
-        arrival.begin();
-        arrival.buried(self(), 20_000 * MILLI);
-        assertEquals(new Reception(20_000 * MILLI, false, NEW), arrival.reception());
+        receiveEntry(9_000, MemberStatus.ALIVE, NEW, 9);
+        assertEquals(new Reception(9_000 * MILLI, true, NEW), tracker.reception(), "no peer declared it dead");
+        tracker.begin();
+        tracker.buried(self(), 20_000 * MILLI);
+        assertEquals(new Reception(20_000 * MILLI, false, NEW), tracker.reception());
     }
 
     @Test
-    void whoHearsOfItsDeathBeforeAnyExchangeIsRememberedAllTheSame() {
-        arrival.listed(Optional.empty(), self(), 5 * MILLI);
-        arrival.begin();
+    void aDeadMessageBeforeASyncKeepsTheCurrentMetadata() {
+        tracker.listed(Optional.empty(), self(), 5 * MILLI);
+        tracker.begin();
 
-        arrival.buried(self(), 3_000 * MILLI);
-        hear(3_001, MemberStatus.DEAD, NEW, 1);
+        tracker.buried(self(), 3_000 * MILLI);
+        receiveEntry(3_001, MemberStatus.DEAD, NEW, 1);
 
-        assertEquals(new Reception(3_000 * MILLI, false, NEW), arrival.reception());
+        assertEquals(new Reception(3_000 * MILLI, false, NEW), tracker.reception());
     }
 
     @Test
     void restartedProcessLearnsItsOldMetaWhenTheDeadMessageArrivesFirst() {
-        arrival.buried(self(), 5 * MILLI);
-        hear(6, MemberStatus.DEAD, OLD, 4);
+        tracker.buried(self(), 5 * MILLI);
+        receiveEntry(6, MemberStatus.DEAD, OLD, 4);
 
-        assertEquals(new Reception(6 * MILLI, false, OLD), arrival.reception());
+        assertEquals(new Reception(6 * MILLI, false, OLD), tracker.reception());
     }
 
-    private void hear(long millis, MemberStatus status, Bytes meta, long listed) {
+    private void receiveEntry(long millis, MemberStatus status, Bytes meta, long listed) {
         NodeState entry =
                 new NodeState("node-1", Bytes.of(ADDRESS.address()), 7946, meta, listed, status, Versions.MEMBERLIST);
-        arrival.listed(Optional.of(entry), self(), millis * MILLI);
+        tracker.listed(Optional.of(entry), self(), millis * MILLI);
     }
 
     private Member self() {

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** From opening the port to being joined or alone, and what asks for it anew. */
+/** Tests joining, rejoining and confirming the view, with real sockets. */
 class StartingTest {
     private static final Duration SOON = TestGroup.SOON;
-    private static final Duration ALONE_WITHIN = Duration.ofSeconds(6);
+    private static final Duration ALONE_TIMEOUT = Duration.ofSeconds(6);
 
     @Test
-    void withoutPeersAMemberIsAloneAtOnceButNotBeforeItMayBegin() {
+    void withoutPeersAMemberIsAloneAsSoonAsItOpens() {
         try (TestAgent one = new TestAgent("node-1", Loopback.next(), Encryption.OFF, Parameters.FAST, Map::of)) {
             one.agent.peersChanged();
             Until.sleep(200);
-            assertEquals(Phase.STARTING, one.view().phase(), "it may not begin");
+            assertEquals(Phase.STARTING, one.view().phase(), "the port is not open yet");
             one.agent.open();
             long took = Until.holds(SOON, one::toString, () -> one.is(Phase.ALONE));
             assertTrue(took < 1_000, took + " ms");
@@ -36,15 +36,15 @@ class StartingTest {
     }
 
     @Test
-    void withPeersThatRefuseItIsAloneAfterTwoSecondsAndJoinsWhenOneTurnsUp() {
+    void isAloneAfterTwoSecondsOfRefusalsAndJoinsWhenAPeerStarts() {
         try (TestGroup group = new TestGroup()) {
             TestAgent one = group.add("node-1", Encryption.OFF);
             InetAddress refusing = Loopback.next();
             group.listed("node-2", refusing);
             long started = System.nanoTime();
             one.open();
-            Until.holds(ALONE_WITHIN, one::toString, () -> one.is(Phase.ALONE));
-            assertTrue(one.view().since() - started >= 2_000_000_000, "asked for two seconds first");
+            Until.holds(ALONE_TIMEOUT, one::toString, () -> one.is(Phase.ALONE));
+            assertTrue(one.view().since() - started >= 2_000_000_000, "it must retry for two seconds");
             TestAgent two = group.add("node-2", refusing, Encryption.OFF, Parameters.FAST);
             two.open();
             Until.holds(SOON, group::toString, () -> one.is(Phase.JOINED) && two.is(Phase.JOINED));
@@ -52,9 +52,9 @@ class StartingTest {
         }
     }
 
-    /** The kernel takes the connections, but no process answers: as silent as a node without power. */
+    /** The kernel accepts the connections, but no process responds. */
     @Test
-    void withPeersThatStaySilentItIsAloneAfterTwoSeconds() throws IOException {
+    void isAloneWhenPeersDoNotRespond() throws IOException {
         try (TestGroup group = new TestGroup();
                 ServerSocketChannel silent = ServerSocketChannel.open()) {
             InetAddress address = Loopback.next();
@@ -62,12 +62,12 @@ class StartingTest {
             TestAgent one = group.add("node-1", Encryption.OFF);
             group.listed("node-2", address);
             one.open();
-            Until.holds(ALONE_WITHIN, one::toString, () -> one.is(Phase.ALONE));
+            Until.holds(ALONE_TIMEOUT, one::toString, () -> one.is(Phase.ALONE));
         }
     }
 
     @Test
-    void aBindAddressThatIsNotThereYetIsTriedAgainAndSaidOnce() throws IOException {
+    void aFailedBindIsRetriedAndReportedOnce() throws IOException {
         try (TestGroup group = new TestGroup()) {
             TestAgent two = group.add("node-2", Encryption.OFF).open();
             TestAgent one = group.add("node-1", Encryption.OFF);
@@ -95,19 +95,19 @@ class StartingTest {
     }
 
     @Test
-    void afterALossOfCarrierItStartsAnew() {
+    void rejoinRestartsTheJoin() {
         try (TestGroup group = TestGroup.of(3, Encryption.OFF)) {
             TestAgent one = group.get(0);
             long before = one.view().since();
             one.agent.rejoin();
-            assertEquals(Phase.STARTING, one.view().phase(), "from the call on");
+            assertEquals(Phase.STARTING, one.view().phase(), "the phase changes immediately");
             Until.holds(SOON, one::toString, () -> one.is(Phase.JOINED));
             assertTrue(one.view().since() > before);
         }
     }
 
     @Test
-    void whoWasBuriedMeanwhileLearnsIt() {
+    void aRestartedMemberLearnsThatItWasDeclaredDead() {
         try (TestGroup group = TestGroup.of(3, Encryption.OFF)) {
             TestAgent one = group.get(0);
             assertFalse(one.view().reception().wasLive(), "it was new");
@@ -131,28 +131,28 @@ class StartingTest {
             next.open();
             Until.holds(SOON, next::toString, () -> next.is(Phase.JOINED));
             assertFalse(next.view().reception().wasLive(), next::toString);
-            assertEquals(TestAgent.meta(7), next.view().reception().meta(), "what it said last");
+            assertEquals(TestAgent.meta(7), next.view().reception().meta(), "its previous metadata");
         }
     }
 
     @Test
-    void afterALossOfCarrierWithoutAnybodyItIsAlone() {
+    void rejoinWithoutReachablePeersEndsAlone() {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {
             TestAgent one = group.get(0);
             group.get(1).close();
             one.agent.rejoin();
-            Until.holds(ALONE_WITHIN, one::toString, () -> one.is(Phase.ALONE));
+            Until.holds(ALONE_TIMEOUT, one::toString, () -> one.is(Phase.ALONE));
         }
     }
 
     @Test
-    void aStoppedProcessAsksWhetherItStillCounts() {
+    void confirmCompletesWithLiveAndWithDeadPeers() {
         try (TestGroup group = TestGroup.of(3, Encryption.OFF)) {
             TestAgent one = group.get(0);
             long since = System.nanoTime();
             one.agent.confirm(since);
             long took = Until.holds(SOON, one::toString, () -> one.view().confirmedAt() >= since);
-            assertTrue(took < 250, "answered, not given up: " + took + " ms");
+            assertTrue(took < 250, "expected a response before the timeout: " + took + " ms");
             group.get(1).close();
             group.get(2).close();
             long later = System.nanoTime();
@@ -161,9 +161,9 @@ class StartingTest {
         }
     }
 
-    /** Connected but silent members cost the whole patience, and asking again does not prolong it. */
+    /** Members that accept a connection but do not respond cost the full timeout. Repeated calls do not extend it. */
     @Test
-    void silentMembersAreWaitedForForThreeTenthsOfASecond() throws IOException {
+    void confirmWaits300MillisecondsForUnresponsiveMembers() throws IOException {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF);
                 ServerSocketChannel silent = ServerSocketChannel.open()) {
             TestAgent one = group.get(0);
@@ -180,7 +180,7 @@ class StartingTest {
     }
 
     @Test
-    void withoutMembersThereIsNobodyToAsk() {
+    void confirmCompletesWithoutMembers() {
         try (TestGroup group = new TestGroup()) {
             TestAgent one = group.add("node-1", Encryption.OFF);
             long since = System.nanoTime();

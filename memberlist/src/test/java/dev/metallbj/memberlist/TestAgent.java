@@ -29,15 +29,15 @@ final class TestAgent implements AutoCloseable {
     final AtomicInteger changes = new AtomicInteger();
     private final TestMeter meter = new TestMeter();
 
-    /** Whom it is to meet. */
+    /** Supplies the peers to join. */
     interface Peers {
         Map<String, InetAddress> list();
     }
 
-    private final class Application implements Delegate {
+    private final class RecordingDelegate implements Delegate {
         private final Peers peers;
 
-        Application(Peers peers) {
+        RecordingDelegate(Peers peers) {
             this.peers = peers;
         }
 
@@ -80,7 +80,7 @@ final class TestAgent implements AutoCloseable {
                 true,
                 AgentSettings.HANDOFF_QUEUE_DEPTH,
                 Duration.ofMillis(100));
-        agent = new MemberlistAgent(settings, new Application(peers));
+        agent = new MemberlistAgent(settings, new RecordingDelegate(peers));
         agent.describe(META);
         agent.start();
     }
@@ -93,14 +93,13 @@ final class TestAgent implements AutoCloseable {
         return Encryption.with(GossipKey.of(Arrays.copyOf(secret.getBytes(StandardCharsets.UTF_8), 32)));
     }
 
-    /** It may begin, and knows whom to meet. */
+    /** Opens the port and joins the peers. */
     TestAgent open() {
         agent.peersChanged();
         agent.open();
         return this;
     }
 
-    /** As people write it. */
     String addressText() {
         return Endpoint.text(address);
     }
@@ -130,7 +129,7 @@ final class TestAgent implements AutoCloseable {
         return meter.value(series);
     }
 
-    /** As a process that is killed: nobody is told. */
+    /** Stops without notifying the group, like a killed process. */
     @Override
     public void close() {
         agent.close();

@@ -18,7 +18,7 @@ final class TestGroup implements AutoCloseable {
     private final List<TestAgent> agents = new ArrayList<>();
     private final Map<String, InetAddress> peers = new ConcurrentHashMap<>();
 
-    /** An agent that is listed, with the fast profile; not open yet. */
+    /** Adds and lists an agent with the fast profile, without opening its port. */
     TestAgent add(String node, Encryption encryption) {
         return add(node, Loopback.next(), encryption, Parameters.FAST);
     }
@@ -30,13 +30,13 @@ final class TestGroup implements AutoCloseable {
         return agent;
     }
 
-    /** A peer in the list, whatever lives at its address. */
+    /** Lists a peer, whether or not an agent runs at its address. */
     void listed(String node, InetAddress address) {
         peers.put(node, address);
         agents.forEach(agent -> agent.agent.peersChanged());
     }
 
-    /** So many agents, named node-1 and so on, all joined and seeing each other. */
+    /** Starts agents named node-1, node-2 and so on, and waits until all have joined. */
     static TestGroup of(int count, Encryption encryption) {
         TestGroup group = new TestGroup();
         for (int i = 1; i <= count; i++) {
@@ -55,7 +55,7 @@ final class TestGroup implements AutoCloseable {
         return List.copyOf(agents);
     }
 
-    /** Waits until all see all others alive. */
+    /** Waits until every agent sees all other agents as alive. */
     void settled() {
         Until.holds(
                 SOON,

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts into series, as a program around an agent would name them. */
+/** Records an agent's metrics under Prometheus-style series names. */
 final class TestMeter implements Meter {
     private final Map<String, Double> series = new ConcurrentHashMap<>();
 
-    /** 0 when there is none of this name. */
+    /** Returns the value of a series, or 0 if it does not exist. */
     double value(String name) {
         return series.getOrDefault(name, 0.0);
     }

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what another thread does. */
+/** Polls for conditions that another thread brings about. */
 final class Until {
     private Until() {}
 
-    /** Returns after how many milliseconds it held. */
-    static long holds(Duration atMost, Supplier<String> otherwise, BooleanSupplier condition) {
+    /** Waits until the condition holds, and returns the elapsed milliseconds. */
+    static long holds(Duration timeout, Supplier<String> failureMessage, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > atMost.toNanos()) {
-                throw new AssertionError("not within " + atMost.toMillis() + " ms: " + otherwise.get());
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                throw new AssertionError("not within " + timeout.toMillis() + " ms: " + failureMessage.get());
             }
             sleep(2);
         }

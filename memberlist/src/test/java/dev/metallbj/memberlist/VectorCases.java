@@ -15,7 +15,7 @@ import java.util.List;
 public final class VectorCases {
     private VectorCases() {}
 
-    /** The whole file; the calling test is skipped where there are no vectors. */
+    /** Returns the whole file. Skips the calling test if the file is missing. */
     public static JsonNode file(String name) {
         Path file = locate(name);
         assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
@@ -26,12 +26,12 @@ public final class VectorCases {
         }
     }
 
-    /** The member {@code cases} of the file, or nothing where there are no vectors: for tests that only gain by them. */
+    /** Returns the file's {@code cases}, or none if the file is missing, for tests that can run without them. */
     public static Iterable<JsonNode> ifThere(String name) {
         return Files.exists(locate(name)) ? of(name) : List.of();
     }
 
-    /** The member {@code cases} of the file, never empty. */
+    /** Returns the file's {@code cases}, which must not be empty. */
     public static JsonNode of(String name) {
         JsonNode cases = file(name).path("cases");
         assertFalse(cases.isEmpty(), () -> name + " has no cases");

@@ -10,15 +10,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * News that waits to be gossiped: what was sent least often first, then the longest, then the newest. A newer piece about the same node
- * replaces the older one, so the queue is never longer than twice the number of nodes.
+ * Queues the updates to gossip, ordered by fewest transmissions, then longest, then newest. A newer update about a node
+ * replaces the older one, so the queue never has more than twice as many entries as there are nodes.
  */
 final class BroadcastQueue {
     private static final Comparator<Item> ORDER = Comparator.<Item>comparingInt(item -> item.transmissions)
             .thenComparing(Comparator.<Item>comparingInt(item -> item.length).reversed())
             .thenComparing(Comparator.<Item>comparingLong(item -> item.number).reversed());
 
-    /** One less than fits into a compound, for the message that the news rides on. */
+    /** One less than a compound holds, to leave room for the message that the updates are piggybacked on. */
     private static final int MAX_TAKEN = 254;
 
     private final int retransmitMult;
@@ -31,7 +31,7 @@ final class BroadcastQueue {
         final byte[] message;
         final int length;
         final long number;
-        /** Part of the order: changes only while the item is in no set. */
+        /** Part of the sort key, so it may change only while the item is not in the set. */
         int transmissions;
 
         Item(String subject, byte[] message, long number) {
@@ -41,7 +41,7 @@ final class BroadcastQueue {
             this.number = number;
         }
 
-        /** A place in the order: before all that were sent so often and are not longer. */
+        /** Creates a search key that sorts before all items with this many transmissions and at most this length. */
         Item(int transmissions, int length) {
             this.subject = "";
             this.message = new byte[0];
@@ -59,12 +59,11 @@ final class BroadcastQueue {
         return items.size();
     }
 
-    /** Whether news under this name still waits. */
     boolean has(String subject) {
         return bySubject.containsKey(subject);
     }
 
-    /** Empties the queue: what waited, by subject, in the order in which it came. */
+    /** Empties the queue, and returns its messages by subject in insertion order. */
     Map<String, byte[]> removeAll() {
         Map<String, byte[]> removed = new LinkedHashMap<>();
         items.stream()
@@ -75,7 +74,7 @@ final class BroadcastQueue {
         return removed;
     }
 
-    /** @param subject news under the same name is replaced */
+    /** Queues a message, replacing any earlier one with the same subject. */
     void add(String subject, byte[] message) {
         Item item = new Item(subject, message, ++lastNumber);
         Item older = bySubject.put(subject, item);
@@ -86,11 +85,12 @@ final class BroadcastQueue {
     }
 
     /**
-     * Takes what fits; each of it counts as sent once more and leaves the queue when it was sent often enough.
+     * Returns the messages that fit, and counts a transmission for each. A message leaves the queue at the retransmit
+     * limit.
      *
-     * @param limit in bytes
-     * @param overhead bytes that each message takes besides its own
-     * @param nodes how many are known
+     * @param limit the available bytes
+     * @param overhead the extra bytes per message
+     * @param nodes the number of known nodes
      */
     List<byte[]> take(int limit, int overhead, int nodes) {
         if (items.isEmpty()) {
@@ -108,11 +108,11 @@ final class BroadcastQueue {
                 next = items.higher(new Item(next.transmissions, free - overhead));
             }
         }
-        sent(taken, GroupSize.retransmitLimit(retransmitMult, nodes));
+        countTransmissions(taken, GroupSize.retransmitLimit(retransmitMult, nodes));
         return taken.stream().map(item -> item.message).toList();
     }
 
-    private void sent(List<Item> taken, int enough) {
+    private void countTransmissions(List<Item> taken, int retransmitLimit) {
         if (taken.isEmpty()) {
             return;
         }
@@ -121,7 +121,7 @@ final class BroadcastQueue {
             item.transmissions++;
             items.add(item);
         }
-        while (!items.isEmpty() && items.last().transmissions >= enough) {
+        while (!items.isEmpty() && items.last().transmissions >= retransmitLimit) {
             Item last = items.pollLast();
             bySubject.remove(last.subject);
         }

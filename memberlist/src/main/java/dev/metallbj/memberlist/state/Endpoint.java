@@ -5,15 +5,15 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node listens, with UDP and TCP.
+ * The address and port on which a node listens for UDP and TCP.
  *
  * @param port 1 to 65535
  */
 public record Endpoint(InetAddress address, int port) {
     private static final int GROUPS = 8;
 
-    // Each packet that comes is compared with all members, and what a record has by itself is ten times as slow
-    // without the C2 compiler.
+    // Each received packet is compared with all members, and a record's generated methods are ten times slower without
+    // the C2 compiler.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Endpoint endpoint && port == endpoint.port && address.equals(endpoint.address);
@@ -24,14 +24,14 @@ public record Endpoint(InetAddress address, int port) {
         return 31 * address.hashCode() + port;
     }
 
-    /** For people: {@code 192.0.2.1:7946}, {@code [2001:db8::1]:7946}. */
+    /** Formats the endpoint as {@code 192.0.2.1:7946} or {@code [2001:db8::1]:7946}. */
     @Override
     public String toString() {
         String text = text(address);
         return (address instanceof Inet4Address ? text : "[" + text + "]") + ":" + port;
     }
 
-    /** The address as everybody writes it; IPv6 shortened as RFC 5952 asks, and without a zone. */
+    /** Formats an address. IPv6 addresses are shortened according to RFC 5952, and have no zone. */
     public static String text(InetAddress address) {
         String full = address.getHostAddress().replaceFirst("%.*", "");
         if (address instanceof Inet4Address) {

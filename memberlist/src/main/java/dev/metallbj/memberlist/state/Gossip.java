@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends waiting news to a few random nodes, regularly and soon after something new: an address that fails over must not wait for the next
- * round. Those that died lately get it too, so that they can contradict.
+ * Sends the queued broadcasts to a few random nodes, both periodically and soon after a new update, so that a failover
+ * does not wait for the next round. Recently dead nodes are included so that they can refute.
  */
 final class Gossip {
-    /** Rounds for something new are at least this part of the interval apart. */
-    private static final int URGENT_PART = 5;
+    /** The gossip interval divided by this is the minimum time between rounds. */
+    private static final int MIN_GAP_DIVISOR = 5;
 
     private final NodeTable nodes;
     private final Outbox outbox;
@@ -25,14 +25,14 @@ final class Gossip {
         this.nextRound = now + random.nextLong(parameters.gossipInterval().toNanos());
     }
 
-    /** Without news there is nothing to wake up for. */
+    /** Returns when the next round is due. There are no rounds while the queue is empty. */
     long wakeAt() {
         return outbox.hasNews() ? nextRound : Long.MAX_VALUE;
     }
 
-    /** Something is new. */
+    /** Brings the next round forward because of a new update. */
     void soon(long now) {
-        long earliest = lastRound + parameters.gossipInterval().toNanos() / URGENT_PART;
+        long earliest = lastRound + parameters.gossipInterval().toNanos() / MIN_GAP_DIVISOR;
         nextRound = Math.max(now, Math.min(nextRound, earliest));
     }
 
@@ -42,25 +42,25 @@ final class Gossip {
         }
         lastRound = now;
         nextRound = now + parameters.gossipInterval().toNanos();
-        List<byte[]> told = List.of();
-        for (Node node : nodes.choose(parameters.gossipNodes(), n -> wantsNews(n, now))) {
+        List<byte[]> lastSent = List.of();
+        for (Node node : nodes.choose(parameters.gossipNodes(), n -> receivesGossip(n, now))) {
             List<byte[]> parts = outbox.gossip(node);
             if (parts.isEmpty()) {
                 break;
             }
-            told = parts;
+            lastSent = parts;
         }
-        for (Node stranger : nodes.chooseStranger(n -> wantsNews(n, now))) {
-            // A copy: what strangers get must not use up what the members are to hear.
-            if (told.isEmpty()) {
+        for (Node stranger : nodes.chooseStranger(n -> receivesGossip(n, now))) {
+            // Unknown members get a copy, so that they do not use up the retransmissions meant for real members.
+            if (lastSent.isEmpty()) {
                 outbox.gossip(stranger);
             } else {
-                outbox.send(stranger, told);
+                outbox.send(stranger, lastSent);
             }
         }
     }
 
-    private boolean wantsNews(Node node, long now) {
+    private boolean receivesGossip(Node node, long now) {
         return switch (node.status()) {
             case ALIVE, SUSPECT -> true;
             case DEAD -> now - node.since() <= parameters.gossipToTheDeadTime().toNanos();

@@ -2,30 +2,33 @@ package dev.metallbj.memberlist.state;
 
 import java.time.Duration;
 
-/** How the protocol's numbers grow with the number of nodes known. */
+/** Scales the protocol's limits and timeouts with the number of known nodes. */
 final class GroupSize {
-    /** Up to here the push/pull interval stays as it is. */
-    private static final int PUSH_PULL_UNSCALED = 32;
+    /** The largest group for which the push/pull interval is not scaled. */
+    private static final int PUSH_PULL_SCALE_THRESHOLD = 32;
 
     private GroupSize() {}
 
-    /** How often one piece of news is sent. */
+    /** Returns how many times a broadcast is sent. */
     static int retransmitLimit(int retransmitMult, int nodes) {
         return retransmitMult * (int) Math.ceil(Math.log10(nodes + 1));
     }
 
-    /** The shortest suspicion, in nanoseconds. The scale is cut to three decimals, as in the originals. */
+    /**
+     * Returns the minimum suspicion timeout in nanoseconds. The scale is truncated to three decimals, as in
+     * hashicorp/memberlist.
+     */
     static long suspicionTimeout(int suspicionMult, int nodes, Duration probeInterval) {
         double scale = Math.max(1, Math.log10(Math.max(1, nodes)));
         return suspicionMult * (long) (scale * 1000) * probeInterval.toNanos() / 1000;
     }
 
-    /** The push/pull interval, in nanoseconds. */
+    /** Returns the push/pull interval in nanoseconds. */
     static long pushPullInterval(Duration interval, int nodes) {
-        if (nodes <= PUSH_PULL_UNSCALED) {
+        if (nodes <= PUSH_PULL_SCALE_THRESHOLD) {
             return interval.toNanos();
         }
-        int multiplier = (int) Math.ceil(log2(nodes) - log2(PUSH_PULL_UNSCALED)) + 1;
+        int multiplier = (int) Math.ceil(log2(nodes) - log2(PUSH_PULL_SCALE_THRESHOLD)) + 1;
         return multiplier * interval.toNanos();
     }
 

@@ -8,9 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Pings on behalf of others: the answer is passed on under their number, and its absence is reported if they want that. */
+/**
+ * Handles indirect pings: pings the target, and forwards its ack with the requester's sequence number. If there is no
+ * ack, it sends a nack on request.
+ */
 final class IndirectPingRelay {
-    /** More than any group asks for at a time; beyond it requests are ignored. */
+    /** More than any real group needs at once. Further requests are ignored. */
     private static final int MAX_PENDING = 4096;
 
     private final NodeTable nodes;
@@ -20,7 +23,7 @@ final class IndirectPingRelay {
     private final Sequence sequence;
     private final Map<Long, Pending> pending = new HashMap<>();
 
-    private record Pending(Endpoint asker, long sequence, boolean nack, long until) {}
+    private record Pending(Endpoint requester, long sequence, boolean nack, long until) {}
 
     IndirectPingRelay(NodeTable nodes, OwnEntry self, Profiles profiles, Outbox outbox, Sequence sequence) {
         this.nodes = nodes;
@@ -30,29 +33,29 @@ final class IndirectPingRelay {
         this.sequence = sequence;
     }
 
-    /** @param asker where the answer goes */
-    void ask(Message.IndirectPing request, Endpoint asker, long now) {
+    /** Pings the target on behalf of the requester. */
+    void ask(Message.IndirectPing request, Endpoint requester, long now) {
         Optional<InetAddress> target = request.target().toAddress();
         if (target.isEmpty() || pending.size() >= MAX_PENDING) {
             return;
         }
         int port = request.port() == 0 ? self.node().endpoint().port() : request.port();
         long number = sequence.next();
-        pending.put(number, new Pending(asker, request.sequence(), request.nack(), now + patience(request)));
+        pending.put(number, new Pending(requester, request.sequence(), request.nack(), now + timeout(request)));
         outbox.send(new Endpoint(target.get(), port), new Message.Ping(number, request.node(), self.replyTo()));
     }
 
-    /** The asker's ProbeTimeout, as far as it is known: that of its kind. */
-    private long patience(Message.IndirectPing request) {
-        Node asker = nodes.find(request.replyTo().node());
-        Parameters parameters = asker == null ? profiles.own() : profiles.of(asker);
+    /** Estimates the requester's ProbeTimeout from the implementation that it runs. */
+    private long timeout(Message.IndirectPing request) {
+        Node requester = nodes.find(request.replyTo().node());
+        Parameters parameters = requester == null ? profiles.own() : profiles.of(requester);
         return parameters.probeTimeout().toNanos();
     }
 
     void acked(long number) {
         Pending relay = pending.remove(number);
         if (relay != null) {
-            outbox.send(relay.asker, new Message.Ack(relay.sequence, Bytes.EMPTY));
+            outbox.send(relay.requester, new Message.Ack(relay.sequence, Bytes.EMPTY));
         }
     }
 
@@ -80,7 +83,7 @@ final class IndirectPingRelay {
             if (now >= relay.until) {
                 pending.remove(entry.getKey());
                 if (relay.nack) {
-                    outbox.send(relay.asker, new Message.Nack(relay.sequence));
+                    outbox.send(relay.requester, new Message.Nack(relay.sequence));
                 }
             }
         }

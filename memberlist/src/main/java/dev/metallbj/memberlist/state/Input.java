@@ -9,45 +9,44 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Something that happened. After a pause the agent gives what arrived first and {@link Tick} last. */
+/** An input to the state machine. After a pause, the agent passes the received input first and {@link Tick} last. */
 public sealed interface Input {
     /** The time of {@link Membership#wakeAt()} has come. Harmless at any other time. */
     record Tick() implements Input {}
 
-    /** A message came by UDP; the messages of one packet come one after the other. */
+    /** A message arrived over UDP. The messages of one packet are passed in order. */
     record Received(Endpoint from, Message message) implements Input {}
 
-    /** The stream of an {@link Output.PingByStream} was accepted by the other kernel. */
+    /** The peer's kernel accepted the connection of an {@link Output.PingByStream}. */
     record StreamConnected(long sequence) implements Input {}
 
-    /** The stream of an {@link Output.PingByStream} was refused by the other kernel: nothing listens there. */
+    /** The peer's kernel refused the connection of an {@link Output.PingByStream}, so no process is listening. */
     record StreamRefused(long sequence) implements Input {}
 
-    /** The answer to an {@link Output.PingByStream} came. */
+    /** The ack for an {@link Output.PingByStream} arrived. */
     record StreamAcked(long sequence) implements Input {}
 
     /**
-     * The state of another node came in a push/pull.
+     * A peer's state arrived in a push/pull sync.
      *
-     * @param dialled where this node had connected to, or empty when the other one did
+     * @param dialled the endpoint that this node connected to; empty for an inbound sync
      */
     record Exchanged(Message.PushPull remote, Optional<Endpoint> dialled) implements Input {}
 
     /**
-     * Where the nodes are that are to be met, by name, this one included or not; all listen on one port. Replaces what was said before. Those that
-     * are no live members are tried again and again.
+     * Replaces the addresses of the peers to join, by name, with or without this node. All use the same port. Peers
+     * that are not live members are retried indefinitely.
      */
     record Peers(Map<String, InetAddress> addresses) implements Input {
         public Peers {
-            // In the order of the names: that of Map.copyOf changes from one JVM to the next, and with it a simulated
-            // run.
+            // Sorted by name, because the order of Map.copyOf differs between JVM runs and would change simulations.
             addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
         }
     }
 
     /**
-     * The names of all nodes that there are, besides the {@link Peers}. Replaces what was said before; empty while they are not known. Members with
-     * other names are strangers then: few are taken, and the others need not wait for them.
+     * Replaces the names of all nodes, in addition to the {@link Peers}; empty while they are not known. Members with
+     * other names are unknown members: only a few are accepted, and they do not delay the known ones.
      */
     record Nodes(Set<String> names) implements Input {
         public Nodes {
@@ -55,19 +54,19 @@ public sealed interface Input {
         }
     }
 
-    /** The nodes from which this one would take over something. Replaces what was said before. */
+    /** Replaces the set of nodes from which this one would take over. */
     record Successions(Set<String> nodes) implements Input {
         public Successions {
             nodes = Set.copyOf(nodes);
         }
     }
 
-    /** This node says something else about itself from now on. */
+    /** Replaces this node's metadata. */
     record MetaChanged(Bytes meta) implements Input {}
 
-    /** The program around has something to say to one member; nothing happens when it is none, or not live. */
+    /** Sends an application message to one member. Ignored unless that member is live. */
     record Tell(String node, Bytes content) implements Input {}
 
-    /** This node goes on purpose. {@link Output.LeaveSent} follows when everybody was told. */
+    /** Starts a graceful leave. {@link Output.LeaveSent} follows when the group has been notified. */
     record Leave() implements Input {}
 }

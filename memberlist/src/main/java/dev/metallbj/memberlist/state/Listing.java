@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the application says from elsewhere: which nodes there are, and where those are that are to be met. */
+/** Holds the node names and peer addresses that the application has supplied. */
 final class Listing {
     private Set<String> nodes = Set.of();
     private Map<String, InetAddress> peers = Map.of();
@@ -18,22 +18,22 @@ final class Listing {
         peers = addresses;
     }
 
-    /** Whether there is a node of this name for certain. */
+    /** Returns whether the name is listed as a node or peer. */
     boolean includes(String name) {
         return nodes.contains(name) || peers.containsKey(name);
     }
 
-    /** Whether it has said which nodes there are. */
+    /** Returns whether the application has supplied the node names. */
     boolean knowsNodes() {
         return !nodes.isEmpty();
     }
 
-    /** Whether there is none for certain: nobody is excluded before the nodes are known. */
+    /** Returns whether there is certainly no such node. No name is excluded before the node names are known. */
     boolean excludes(String name) {
         return knowsNodes() && !includes(name);
     }
 
-    /** Where the node is by that list, if it has it. */
+    /** Returns the peer's listed address, or null. */
     @Nullable
     InetAddress address(String name) {
         return peers.get(name);

@@ -5,12 +5,12 @@ import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Versions;
 
 /**
- * One node as it is known here, immutable.
+ * An immutable snapshot of one node.
  *
- * @param incarnation 0 to 2^32-1; the node itself raises it, to contradict
- * @param since when the status became what it is
- * @param heardAt when the node last proved to live, by an answer or by news of its own that was new here
- * @param isStranger whether there is no node of this name, by a list of all ({@link Input.Nodes})
+ * @param incarnation 0 to 2^32-1; the node raises it to refute a suspicion
+ * @param since when the status last changed
+ * @param heardAt when the node last showed that it is alive, by a ping, an ack or a new alive message
+ * @param isStranger whether it is an unknown member, whose name is not in {@link Input.Nodes}
  */
 public record Member(
         String name,
@@ -22,7 +22,7 @@ public record Member(
         long since,
         long heardAt,
         boolean isStranger) {
-    /** Whether the node counts: a suspect does until it is declared dead. */
+    /** Returns whether the node is alive or suspect. */
     public boolean isLive() {
         return !status.isGone();
     }

@@ -19,21 +19,21 @@ import java.util.random.RandomGenerator;
  */
 public final class Membership {
     /** A timer that fires later than this shows that the loop was paused (CPU throttling, GC) rather than busy. */
-    private static final long STALL = Duration.ofMillis(10).toNanos();
+    private static final long PAUSE_THRESHOLD = Duration.ofMillis(10).toNanos();
 
     /**
      * Peers declare a member dead within three seconds and forget it after GossipToTheDeadTime, so updates from before
      * such a pause are stale.
      */
-    private static final long LONG_STOP = Duration.ofSeconds(10).toNanos();
+    private static final long LONG_PAUSE_THRESHOLD = Duration.ofSeconds(10).toNanos();
 
     /** After a long pause, all waiting streams are read within this time. */
-    private static final long BACKLOG = Duration.ofMillis(500).toNanos();
+    private static final long BACKLOG_DRAIN_TIME = Duration.ofMillis(500).toNanos();
 
     private final Listing listing = new Listing();
     private final NodeTable nodes;
     private final BroadcastQueue queue;
-    private final BroadcastQueue strangersQueue;
+    private final BroadcastQueue unknownMemberQueue;
     private final Outbox outbox;
     private final Awareness awareness;
     private final OwnEntry self;
@@ -42,9 +42,9 @@ public final class Membership {
     private final SuspectWatch watch;
     private final IndirectPingRelay relays;
     private final Gossip gossip;
-    private final PushPullScheduler exchanges;
+    private final PushPullScheduler pushPull;
     private boolean leaveReported;
-    private long longStopEndedAt = Node.NEVER;
+    private long longPauseEndedAt = Node.NEVER;
     /** True after a long pause, until the input that arrived meanwhile has been handled. */
     private boolean catchingUp;
 
@@ -73,8 +73,8 @@ public final class Membership {
         Sequence sequence = new Sequence(random.nextLong());
         this.nodes = new NodeTable(self.name(), listing, random);
         this.queue = new BroadcastQueue(parameters.retransmitMult());
-        this.strangersQueue = new BroadcastQueue(parameters.retransmitMult());
-        this.outbox = new Outbox(queue, strangersQueue, nodes, parameters.udpBufferSize() - packetOverhead);
+        this.unknownMemberQueue = new BroadcastQueue(parameters.retransmitMult());
+        this.outbox = new Outbox(queue, unknownMemberQueue, nodes, parameters.udpBufferSize() - packetOverhead);
         this.awareness = new Awareness(parameters.awarenessMaxMultiplier());
         this.self = new OwnEntry(self, nodes, outbox, awareness, now);
         this.rules = new MembershipUpdateRules(nodes, this.self, profiles, outbox, listing);
@@ -82,7 +82,7 @@ public final class Membership {
         this.watch = new SuspectWatch(nodes, this.self, profiles, prober);
         this.relays = new IndirectPingRelay(nodes, this.self, profiles, outbox, sequence);
         this.gossip = new Gossip(nodes, outbox, parameters, random, now);
-        this.exchanges = new PushPullScheduler(nodes, this.self, rules, outbox, parameters, random, now);
+        this.pushPull = new PushPullScheduler(nodes, this.self, rules, outbox, parameters, random, now);
         this.steppedAt = now;
     }
 
@@ -94,10 +94,10 @@ public final class Membership {
      */
     public List<Output> step(long now, Input input) {
         // Checked first, because the first input after a pause may reschedule the late timer.
-        if (now - steppedAt > STALL) {
+        if (now - steppedAt > PAUSE_THRESHOLD) {
             long late = now - Math.max(wakeAt(), steppedAt);
-            if (late > STALL) {
-                stopped(late, now);
+            if (late > PAUSE_THRESHOLD) {
+                handlePause(late, now);
             }
         }
         switch (input) {
@@ -105,24 +105,24 @@ public final class Membership {
                 catchingUp = false;
                 tick(now);
             }
-            case Input.Received(Endpoint from, Message message) -> received(from, message, now);
+            case Input.Received(Endpoint from, Message message) -> handleMessage(from, message, now);
             case Input.StreamConnected(long sequence) -> prober.streamConnected(sequence, now);
             case Input.StreamRefused(long sequence) -> prober.streamRefused(sequence, now);
             case Input.StreamAcked(long sequence) -> prober.streamAcked(sequence, now);
             case Input.Exchanged(Message.PushPull remote, Optional<Endpoint> dialled) -> {
-                if (!mayBeOld(dialled, now)) {
-                    exchanges.merge(remote, dialled, now);
+                if (!mayBeStale(dialled, now)) {
+                    pushPull.merge(remote, dialled, now);
                 }
             }
             case Input.Peers peers -> {
                 listing.peersAre(peers.addresses());
-                listed();
-                exchanges.peersAre(peers.addresses(), now);
+                promoteListedMembers();
+                pushPull.peersAre(peers.addresses(), now);
             }
             case Input.Nodes all -> {
                 boolean wereKnown = listing.knowsNodes();
                 listing.nodesAre(all.names());
-                listed();
+                promoteListedMembers();
                 if (!wereKnown && listing.knowsNodes()) {
                     self.restoreVersions(now);
                     nodes.partStrangers(self.node().versions());
@@ -130,11 +130,11 @@ public final class Membership {
             }
             case Input.Successions successions -> watch.successionsAre(successions.nodes());
             case Input.MetaChanged(Bytes meta) -> self.changeMeta(meta, now);
-            case Input.Tell(String node, Bytes content) -> tell(node, content);
+            case Input.Tell(String node, Bytes content) -> sendUserMessage(node, content);
             case Input.Leave() -> rules.leave(now);
         }
         watch.run(now);
-        exchanges.follow(now);
+        pushPull.follow(now);
         if (outbox.takeUrgency()) {
             gossip.soon(now);
         }
@@ -144,7 +144,7 @@ public final class Membership {
         return outbox.drain();
     }
 
-    private void listed() {
+    private void promoteListedMembers() {
         for (Node node : nodes.takeListed()) {
             if (!node.isGone()) {
                 outbox.add(new Output.Joined(node.view()));
@@ -157,7 +157,7 @@ public final class Membership {
         return nodes.revision();
     }
 
-    /** When {@link Input.Tick} is due next; in the past when it is overdue. */
+    /** Returns when the next {@link Input.Tick} is due, which may be in the past. */
     public long wakeAt() {
         if (wakeAt.isEmpty()) {
             wakeAt = OptionalLong.of(nextTick());
@@ -172,30 +172,27 @@ public final class Membership {
     public Message.PushPull localState(boolean join) {
         return new Message.PushPull(
                 join,
-                nodes.all().stream()
-                        .filter(this::isKnownForSure)
-                        .map(Node::wireState)
-                        .toList(),
+                nodes.all().stream().filter(this::isFresh).map(Node::wireState).toList(),
                 Bytes.EMPTY);
     }
 
-    /** All nodes known, this one included, in no order. */
+    /** Returns all known nodes, including this one, in no particular order. */
     public List<Member> members() {
         return nodes.all().stream().map(Node::view).toList();
     }
 
-    /** This node. */
+    /** Returns this node. */
     public Member self() {
         return self.node().view();
     }
 
     /** Returns the number of queued broadcasts. */
     public int queued() {
-        return queue.size() + strangersQueue.size();
+        return queue.size() + unknownMemberQueue.size();
     }
 
-    private boolean isKnownForSure(Node node) {
-        return nodes.isSelf(node) || node.isGone() || node.heardAt() >= longStopEndedAt;
+    private boolean isFresh(Node node) {
+        return nodes.isSelf(node) || node.isGone() || node.heardAt() >= longPauseEndedAt;
     }
 
     /** Returns the number of probes, relayed pings and suspect checks that are running or still remembered. */
@@ -203,13 +200,13 @@ public final class Membership {
         return prober.pending() + relays.pending() + watch.pending();
     }
 
-    /** 0 to AwarenessMaxMultiplier - 1; 0 is healthy. */
+    /** Returns the local health score, from 0 (healthy) to AwarenessMaxMultiplier - 1. */
     public int awarenessScore() {
         return awareness.score();
     }
 
     private long nextTick() {
-        long at = Math.min(gossip.wakeAt(), exchanges.wakeAt());
+        long at = Math.min(gossip.wakeAt(), pushPull.wakeAt());
         at = Math.min(at, Math.min(prober.wakeAt(), watch.wakeAt()));
         at = Math.min(at, relays.wakeAt());
         for (Node node : nodes.suspects()) {
@@ -221,25 +218,25 @@ public final class Membership {
     private void tick(long now) {
         relays.run(now);
         prober.run(now);
-        endSuspicions(now);
+        expireSuspicions(now);
         if (outbox.takeUrgency()) {
             gossip.soon(now);
         }
         gossip.run(now);
-        exchanges.run(now);
+        pushPull.run(now);
     }
 
     /**
      * Handles a pause. Waiting input is processed before the timers, so no ack is lost. But the probes that this node
      * did not send cannot show that a member is dead; see {@link Suspicion}.
      */
-    private void stopped(long late, long now) {
-        if (late > LONG_STOP && !self.isLeaving()) {
-            longStopEndedAt = now;
+    private void handlePause(long late, long now) {
+        if (late > LONG_PAUSE_THRESHOLD && !self.isLeaving()) {
+            longPauseEndedAt = now;
             catchingUp = true;
-            exchanges.soon(now);
+            pushPull.soon(now);
             queue.removeAll();
-            strangersQueue.removeAll();
+            unknownMemberQueue.removeAll();
             self.announce();
         }
         outbox.note(Note.STALLED, self.node().name());
@@ -248,7 +245,7 @@ public final class Membership {
         }
     }
 
-    private void endSuspicions(long now) {
+    private void expireSuspicions(long now) {
         if (nodes.suspects().isEmpty()) {
             return;
         }
@@ -259,16 +256,16 @@ public final class Membership {
         }
     }
 
-    private void received(Endpoint from, Message message, long now) {
+    private void handleMessage(Endpoint from, Message message, long now) {
         switch (message) {
             case Message.Ping ping -> {
-                answer(ping, from);
+                ack(ping, from);
                 // A packet that waited in the socket does not show that its sender is alive now.
                 if (!catchingUp) {
                     prober.askedBy(from, now);
                 }
             }
-            case Message.IndirectPing ping -> relays.ask(ping, answerTo(ping.replyTo(), from), now);
+            case Message.IndirectPing ping -> relays.ask(ping, replyEndpoint(ping.replyTo(), from), now);
             case Message.Ack ack -> {
                 if (!prober.acked(ack.sequence(), from, now)) {
                     relays.acked(ack.sequence());
@@ -276,7 +273,7 @@ public final class Membership {
             }
             case Message.Nack nack -> prober.nacked(nack.sequence());
             // A stale update could revive a member that the peers have declared dead and forgotten.
-            case Message.News news when catchingUp && !isForSelf(news) -> {}
+            case Message.News update when catchingUp && !isForSelf(update) -> {}
             case Message.Alive alive -> rules.alive(alive, now);
             case Message.Suspect suspect -> rules.suspect(suspect, now);
             case Message.Dead dead -> rules.dead(dead, now);
@@ -287,7 +284,7 @@ public final class Membership {
         }
     }
 
-    private void tell(String name, Bytes content) {
+    private void sendUserMessage(String name, Bytes content) {
         Node node = nodes.find(name);
         if (node != null && !node.isGone()) {
             outbox.send(node.endpoint(), new Message.User(content));
@@ -295,27 +292,27 @@ public final class Membership {
     }
 
     /** Acks a ping. A ping for another name came by a stale address and is ignored. */
-    private void answer(Message.Ping ping, Endpoint from) {
+    private void ack(Message.Ping ping, Endpoint from) {
         if (isForSelf(ping)) {
-            outbox.send(answerTo(ping.replyTo(), from), new Message.Ack(ping.sequence(), Bytes.EMPTY));
+            outbox.send(replyEndpoint(ping.replyTo(), from), new Message.Ack(ping.sequence(), Bytes.EMPTY));
         }
     }
 
-    /** Whether a ping, by UDP or TCP, is meant for this node and to be answered. */
+    /** Returns whether a UDP or TCP ping is addressed to this node and should be acked. */
     public boolean isForSelf(Message.Ping ping) {
         return ping.node().isEmpty() || ping.node().equals(self.node().name());
     }
 
     /** Streams that peers opened during a long pause carry stale state. */
-    private boolean mayBeOld(Optional<Endpoint> dialled, long now) {
-        return catchingUp || dialled.isEmpty() && now - longStopEndedAt < BACKLOG;
+    private boolean mayBeStale(Optional<Endpoint> dialled, long now) {
+        return catchingUp || dialled.isEmpty() && now - longPauseEndedAt < BACKLOG_DRAIN_TIME;
     }
 
-    private boolean isForSelf(Message.News news) {
-        return news.node().equals(self.node().name());
+    private boolean isForSelf(Message.News update) {
+        return update.node().equals(self.node().name());
     }
 
-    private static Endpoint answerTo(ReplyTo replyTo, Endpoint from) {
+    private static Endpoint replyEndpoint(ReplyTo replyTo, Endpoint from) {
         Optional<InetAddress> address = replyTo.address().toAddress();
         return address.isPresent() && replyTo.port() != 0 ? new Endpoint(address.get(), replyTo.port()) : from;
     }

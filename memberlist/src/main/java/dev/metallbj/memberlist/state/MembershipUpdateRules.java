@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipUpdateRules {
     /** More than the longest host name, which has 253 characters. */
-    private static final int MAX_NAME = 255;
+    private static final int MAX_NAME_LENGTH = 255;
 
     private final NodeTable nodes;
     private final OwnEntry self;
@@ -32,28 +32,29 @@ final class MembershipUpdateRules {
     }
 
     /** Applies an alive message. */
-    void alive(Message.Alive news, long now) {
-        boolean aboutSelf = isAboutSelf(news);
-        if (aboutSelf && self.isLeaving() || !areSane(news.versions())) {
+    void alive(Message.Alive update, long now) {
+        boolean aboutSelf = isAboutSelf(update);
+        if (aboutSelf && self.isLeaving() || !areSane(update.versions())) {
             return;
         }
-        Optional<InetAddress> address = news.address().toAddress();
-        boolean isGood =
-                address.isPresent() && isName(news.node()) && news.meta().length() <= Self.MAX_META;
-        if (!isGood || !aboutSelf && isDivisive(news)) {
+        Optional<InetAddress> address = update.address().toAddress();
+        boolean isValid = address.isPresent()
+                && isValidName(update.node())
+                && update.meta().length() <= Self.MAX_META;
+        if (!isValid || !aboutSelf && hasIncompatibleVersions(update)) {
             outbox.note(Note.BAD_NEWS, self.node().name());
             return;
         }
         // A node that sends no port listens where this one does.
-        int port = news.port() == 0 ? self.node().endpoint().port() : news.port();
+        int port = update.port() == 0 ? self.node().endpoint().port() : update.port();
         Endpoint endpoint = new Endpoint(address.get(), port);
-        if (!nodes.hasRoomFor(news.node(), news.meta())) {
-            outbox.refuse(news.node());
+        if (!nodes.hasRoomFor(update.node(), update.meta())) {
+            outbox.refuse(update.node());
             return;
         }
-        Node node = nodes.find(news.node());
+        Node node = nodes.find(update.node());
         if (node == null) {
-            node = new Node(news.node(), endpoint, news.meta(), news.versions(), nodes, now);
+            node = new Node(update.node(), endpoint, update.meta(), update.versions(), nodes, now);
             nodes.add(node);
         }
         boolean moved = !node.endpoint().equals(endpoint);
@@ -62,9 +63,9 @@ final class MembershipUpdateRules {
             return;
         }
         if (aboutSelf) {
-            aliveAboutSelf(news);
-        } else if (news.incarnation() > node.incarnation() || moved) {
-            accept(node, news, endpoint, now);
+            handleAliveAboutSelf(update);
+        } else if (update.incarnation() > node.incarnation() || moved) {
+            accept(node, update, endpoint, now);
         }
     }
 
@@ -72,20 +73,20 @@ final class MembershipUpdateRules {
      * One member with incompatible versions makes all members reject every push/pull sync; see {@link VersionCheck}.
      * Listed nodes are compatible. In other applications' groups, new members adopt the existing versions.
      */
-    private boolean isDivisive(Message.Alive news) {
+    private boolean hasIncompatibleVersions(Message.Alive update) {
         // A known node that sends no versions keeps its previous ones.
-        boolean keeps = news.versions().equals(Versions.NONE) && nodes.find(news.node()) != null;
+        boolean keeps = update.versions().equals(Versions.NONE) && nodes.find(update.node()) != null;
         return listing.knowsNodes()
                 && !keeps
-                && !VersionCheck.fit(news.versions(), self.node().versions());
+                && !VersionCheck.fit(update.versions(), self.node().versions());
     }
 
     /** A message with a longer name might fit into no packet and stay queued forever. */
-    private static boolean isName(String text) {
-        return !text.isEmpty() && text.length() <= MAX_NAME;
+    private static boolean isValidName(String text) {
+        return !text.isEmpty() && text.length() <= MAX_NAME_LENGTH;
     }
 
-    /** {@code 0} is not announced at all; a lowest protocol of 0 with a highest one, or above it, is nonsense. */
+    /** Returns whether the versions are absent, or have a valid protocol range that starts at 1 or higher. */
     static boolean areSane(Versions versions) {
         return versions.equals(Versions.NONE)
                 || versions.protocolMin() > 0 && versions.protocolMin() <= versions.protocolMax();
@@ -114,24 +115,29 @@ final class MembershipUpdateRules {
      * The same incarnation with the same content is an echo. With other content, it predates a restart of this node and
      * must be refuted.
      */
-    private void aliveAboutSelf(Message.Alive news) {
+    private void handleAliveAboutSelf(Message.Alive update) {
         Node own = self.node();
-        boolean older = news.incarnation() < own.incarnation();
-        boolean echo = news.incarnation() == own.incarnation()
-                && news.meta().equals(own.meta())
-                && news.versions().equals(own.versions());
+        boolean older = update.incarnation() < own.incarnation();
+        boolean echo = update.incarnation() == own.incarnation()
+                && update.meta().equals(own.meta())
+                && update.versions().equals(own.versions());
         if (!older && !echo) {
-            self.refute(news.incarnation());
+            self.refute(update.incarnation());
         }
     }
 
-    private void accept(Node node, Message.Alive news, Endpoint endpoint, long now) {
+    private void accept(Node node, Message.Alive update, Endpoint endpoint, long now) {
         boolean wasGone = node.isGone();
         Bytes oldMeta = node.meta();
-        node.alive(endpoint, news.meta(), news.versions(), news.incarnation(), now);
-        Message.Alive passedOn = new Message.Alive(
-                news.incarnation(), news.node(), news.address(), endpoint.port(), news.meta(), news.versions());
-        outbox.broadcast(news.node(), passedOn);
+        node.alive(endpoint, update.meta(), update.versions(), update.incarnation(), now);
+        Message.Alive forwarded = new Message.Alive(
+                update.incarnation(),
+                update.node(),
+                update.address(),
+                endpoint.port(),
+                update.meta(),
+                update.versions());
+        outbox.broadcast(update.node(), forwarded);
         if (wasGone) {
             outbox.add(new Output.Joined(node.view()));
         } else if (!oldMeta.equals(node.meta())) {
@@ -140,23 +146,23 @@ final class MembershipUpdateRules {
     }
 
     /** Applies another node's suspicion. */
-    void suspect(Message.Suspect news, long now) {
-        suspect(news, Silence.HEARSAY, now);
+    void suspect(Message.Suspect update, long now) {
+        suspect(update, Silence.HEARSAY, now);
     }
 
-    /** This node suspects another, having seen its silence. */
+    /** Suspects a node after a failed local probe. */
     void suspect(Node node, Silence silence, long now) {
         suspect(new Message.Suspect(node.incarnation(), node.name(), self.node().name()), silence, now);
     }
 
-    private void suspect(Message.Suspect news, Silence silence, long now) {
-        Node node = nodes.find(news.node());
-        if (node == null || news.incarnation() < node.incarnation() || !isName(news.from())) {
+    private void suspect(Message.Suspect update, Silence silence, long now) {
+        Node node = nodes.find(update.node());
+        if (node == null || update.incarnation() < node.incarnation() || !isValidName(update.from())) {
             return;
         }
         if (node.suspicion().isPresent()) {
-            if (node.suspicion().get().confirm(news.from())) {
-                outbox.broadcast(news.node(), news);
+            if (node.suspicion().get().confirm(update.from())) {
+                outbox.broadcast(update.node(), update);
             }
             return;
         }
@@ -164,41 +170,41 @@ final class MembershipUpdateRules {
             return;
         }
         if (nodes.isSelf(node)) {
-            self.refute(news.incarnation());
+            self.refute(update.incarnation());
             return;
         }
-        outbox.broadcast(news.node(), news);
+        outbox.broadcast(update.node(), update);
         Suspicion suspicion =
-                Suspicion.of(news.from(), profiles.of(node), profiles.isOurs(node), nodes.known(), now, silence);
-        node.suspect(suspicion, news.incarnation(), now);
+                Suspicion.of(update.from(), profiles.of(node), profiles.isOurs(node), nodes.known(), now, silence);
+        node.suspect(suspicion, update.incarnation(), now);
     }
 
     /** Applies a dead or leave message. */
-    void dead(Message.Dead news, long now) {
-        Node node = nodes.find(news.node());
-        if (node != null && !news.isLeave() && answeredJustNow(node, now)) {
+    void dead(Message.Dead update, long now) {
+        Node node = nodes.find(update.node());
+        if (node != null && !update.isLeave() && respondedRecently(node, now)) {
             outbox.note(Note.DOUBTED, node.name());
-            suspect(new Message.Suspect(news.incarnation(), news.node(), news.from()), now);
+            suspect(new Message.Suspect(update.incarnation(), update.node(), update.from()), now);
             return;
         }
-        bury(news, now);
+        markGone(update, now);
     }
 
-    /** This node itself declares another one dead. */
+    /** Declares a node dead on this node's own evidence. */
     void declareDead(Node node, long now) {
-        bury(new Message.Dead(node.incarnation(), node.name(), self.node().name()), now);
+        markGone(new Message.Dead(node.incarnation(), node.name(), self.node().name()), now);
     }
 
-    /** This node leaves. */
+    /** Marks this node as having left, and broadcasts that. */
     void leave(long now) {
         Node own = self.node();
         self.leave();
-        bury(new Message.Dead(own.incarnation(), own.name(), own.name()), now);
+        markGone(new Message.Dead(own.incarnation(), own.name(), own.name()), now);
     }
 
-    private void bury(Message.Dead news, long now) {
-        Node node = nodes.find(news.node());
-        if (node == null || news.incarnation() < node.incarnation() || !isName(news.from())) {
+    private void markGone(Message.Dead update, long now) {
+        Node node = nodes.find(update.node());
+        if (node == null || update.incarnation() < node.incarnation() || !isValidName(update.from())) {
             return;
         }
         node.endSuspicion();
@@ -206,11 +212,11 @@ final class MembershipUpdateRules {
             return;
         }
         if (nodes.isSelf(node) && !self.isLeaving()) {
-            self.refute(news.incarnation());
+            self.refute(update.incarnation());
             return;
         }
-        outbox.broadcast(news.node(), news);
-        node.gone(news.isLeave() ? MemberStatus.LEFT : MemberStatus.DEAD, news.incarnation(), now);
+        outbox.broadcast(update.node(), update);
+        node.gone(update.isLeave() ? MemberStatus.LEFT : MemberStatus.DEAD, update.incarnation(), now);
         outbox.add(new Output.Gone(node.view()));
     }
 
@@ -218,7 +224,7 @@ final class MembershipUpdateRules {
      * A member of this implementation that, or whose kernel, was heard within its shortest suspicion timeout cannot be
      * dead yet, so the accusers are cut off from it. If its process is gone, the next TCP probe is refused.
      */
-    private boolean answeredJustNow(Node node, long now) {
+    private boolean respondedRecently(Node node, long now) {
         if (!profiles.isOurs(node) || node.isGone()) {
             return false;
         }
@@ -228,7 +234,7 @@ final class MembershipUpdateRules {
         return now - Math.max(node.hasAskedAt(), Math.max(node.provenAt(), node.kernelSeenAt())) < shortest;
     }
 
-    private boolean isAboutSelf(Message.News news) {
-        return news.node().equals(self.node().name());
+    private boolean isAboutSelf(Message.News update) {
+        return update.node().equals(self.node().name());
     }
 }

@@ -6,12 +6,12 @@ import dev.metallbj.memberlist.wire.NodeState;
 import dev.metallbj.memberlist.wire.Versions;
 import java.util.Optional;
 
-/** One known node, this one included; changes as news arrives. */
+/** The mutable state of one known node, which may be the local node. */
 final class Node {
-    /** Long before any time. */
+    /** A time long before any real one, which can be subtracted without overflow. */
     static final long NEVER = -1L << 60;
 
-    /** A port that accepts none is blocked on the way, and not to be bothered for ever. */
+    /** A port that accepts none of this many connections is probably firewalled, so the attempts stop. */
     private static final int MAX_STREAM_TRIES = 5;
 
     private final String name;
@@ -34,7 +34,9 @@ final class Node {
     private Optional<Suspicion> suspicion = Optional.empty();
     private final NodeTable table;
 
-    /** @param table that the node is put into; it is told what changes */
+    /**
+     * @param table the table that will hold the node, and is notified of its changes
+     */
     Node(String name, Endpoint endpoint, Bytes meta, Versions versions, NodeTable table, long now) {
         this.table = table;
         this.name = name;
@@ -87,9 +89,9 @@ final class Node {
         return stranger;
     }
 
-    /** For the table. */
-    void stranger(boolean isOne) {
-        stranger = isOne;
+    /** Called only by {@link NodeTable}. */
+    void stranger(boolean isUnknown) {
+        stranger = isUnknown;
     }
 
     long heardAt() {
@@ -100,12 +102,12 @@ final class Node {
         return since;
     }
 
-    /** When it last answered a question of this node, directly or through others. */
+    /** Returns when it last acked a probe of this node, directly or indirectly. */
     long provenAt() {
         return provenAt;
     }
 
-    /** When it was this node's turn to be asked. */
+    /** Returns when this node last started a regular probe of it. */
     long askedAt() {
         return askedAt;
     }
@@ -114,7 +116,7 @@ final class Node {
         askedAt = now;
     }
 
-    /** When it last asked this node: it lives, but whether it hears this node is not said. */
+    /** Returns when it last pinged this node. That shows that it is alive, but not that it can receive. */
     long hasAskedAt() {
         return hasAskedAt;
     }
@@ -123,7 +125,7 @@ final class Node {
         hasAskedAt = now;
     }
 
-    /** Its kernel at least answered. */
+    /** Records that its kernel accepted a connection. */
     void kernelSeen(long now) {
         acceptedStream = true;
         kernelSeenAt = now;
@@ -138,7 +140,10 @@ final class Node {
         heardAt = now;
     }
 
-    /** Whether a TCP connection of ours was accepted since it joined: only then does a refusal say that its process is gone. */
+    /**
+     * Returns whether it has accepted a connection from this node since it joined. Only then does a refused connection
+     * show that its process is gone.
+     */
     boolean hasAcceptedStream() {
         return acceptedStream;
     }
@@ -147,12 +152,12 @@ final class Node {
         acceptedStream = true;
     }
 
-    /** Whether it is still to be learnt that its port accepts connections. */
+    /** Returns whether its TCP port is still unverified and attempts remain. */
     boolean hasStreamTries() {
         return !acceptedStream && streamTries < MAX_STREAM_TRIES;
     }
 
-    /** Whether a connection is to be tried now although nothing is wrong, to learn that its port accepts them; counts as a try. */
+    /** Uses one of the attempts to verify its TCP port. Returns false if none is needed or left. */
     boolean takeStreamTry() {
         return hasStreamTries() && streamTries++ < MAX_STREAM_TRIES;
     }
@@ -183,20 +188,20 @@ final class Node {
         incarnation = newIncarnation;
         heardAt = now;
         endSuspicion();
-        become(MemberStatus.ALIVE, now);
+        setStatus(MemberStatus.ALIVE, now);
     }
 
     void suspect(Suspicion newSuspicion, long newIncarnation, long now) {
         suspicion = Optional.of(newSuspicion);
         table.suspects().add(this);
         incarnation = newIncarnation;
-        become(MemberStatus.SUSPECT, now);
+        setStatus(MemberStatus.SUSPECT, now);
     }
 
     void gone(MemberStatus how, long newIncarnation, long now) {
         endSuspicion();
         incarnation = newIncarnation;
-        become(how, now);
+        setStatus(how, now);
     }
 
     void endSuspicion() {
@@ -206,12 +211,12 @@ final class Node {
         }
     }
 
-    /** For this node's own entry. */
+    /** Used only for the local node. */
     void raiseIncarnation(long newIncarnation) {
         incarnation = newIncarnation;
     }
 
-    private void become(MemberStatus newStatus, long now) {
+    private void setStatus(MemberStatus newStatus, long now) {
         if (status != newStatus) {
             status = newStatus;
             since = now;

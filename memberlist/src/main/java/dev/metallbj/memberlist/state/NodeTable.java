@@ -11,26 +11,26 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes known, by name. The dead stay until everybody had time to hear of it.
+ * Holds all known nodes by name. Dead nodes stay until the group has had time to learn of their death.
  *
- * <p>Without a key anybody can invent members. Those whose names are not listed are bounded, and once it is known which nodes there
- * are, the others are strangers: apart from the members, so that nobody is probed, told or judged later because of them.
+ * <p>Without a key, any host can forge members, so the memory for unlisted names is limited. Once the node names are
+ * known, unlisted members are kept separately, so that they delay no probe, broadcast or failure detection.
  */
 final class NodeTable {
     /**
-     * Bytes that all take together while it is not known which nodes there are, if they are not listed: 1,300 ordinary members, or 300 that
-     * say as much as they may.
+     * The byte limit for admitting unlisted members while the node names are not known: 1,300 typical members, or 300
+     * with the maximum metadata.
      */
     static final int MAX_UNLISTED = 256 << 10;
 
-    /** Bytes that strangers take together: 160 ordinary members, or 40 that say as much as they may. */
+    /** The byte limit for unknown members: 160 typical members, or 40 with the maximum metadata. */
     static final int MAX_STRANGERS = 32 << 10;
 
     private final String selfName;
     private final Listing listing;
     private final Map<String, Node> nodes = new HashMap<>();
     private final ProbeGroup members;
-    private final ProbeGroup strangers;
+    private final ProbeGroup unknownMembers;
     private final Suspects suspects = new Suspects();
     private long revision;
 
@@ -38,7 +38,7 @@ final class NodeTable {
         this.selfName = selfName;
         this.listing = listing;
         this.members = new ProbeGroup(random, MAX_UNLISTED);
-        this.strangers = new ProbeGroup(random, MAX_STRANGERS);
+        this.unknownMembers = new ProbeGroup(random, MAX_STRANGERS);
     }
 
     @Nullable
@@ -46,7 +46,7 @@ final class NodeTable {
         return nodes.get(name);
     }
 
-    /** Whether a node may be added, or say this about itself from now on. One that is listed always may. */
+    /** Returns whether the limits allow adding this node or changing its metadata. Always true for a listed node. */
     boolean hasRoomFor(String name, Bytes meta) {
         if (listing.includes(name) || name.equals(selfName)) {
             return true;
@@ -55,7 +55,7 @@ final class NodeTable {
         int more = node == null
                 ? ProbeGroup.bytes(name, meta)
                 : meta.length() - node.meta().length();
-        return more <= 0 || (isStranger(name) ? strangers : members).hasRoomFor(more);
+        return more <= 0 || (isStranger(name) ? unknownMembers : members).hasRoomFor(more);
     }
 
     void add(Node node) {
@@ -65,34 +65,35 @@ final class NodeTable {
 
     private void place(Node node, boolean stranger) {
         node.stranger(stranger);
-        circle(node).add(node);
+        groupOf(node).add(node);
         changed();
     }
 
-    private ProbeGroup circle(Node node) {
-        return node.isStranger() ? strangers : members;
+    private ProbeGroup groupOf(Node node) {
+        return node.isStranger() ? unknownMembers : members;
     }
 
     /**
-     * Others are listed. A member stays one when its name is no longer listed: it may still run.
+     * Promotes the unknown members that are now listed. A member that is no longer listed is not demoted, because it
+     * may still be running.
      *
-     * @return those that are no strangers any more
+     * @return the promoted members
      */
     List<Node> takeListed() {
-        List<Node> found = strangers.remove(node -> listing.includes(node.name()));
+        List<Node> found = unknownMembers.remove(node -> listing.includes(node.name()));
         found.forEach(node -> place(node, false));
         return found;
     }
 
     /**
-     * It has become known which nodes there are: the others are strangers from now on.
+     * Separates the unknown members when the node names first become known.
      *
-     * @param versions of this node; who does not fit is forgotten, whatever the name
+     * @param versions this node's versions; incompatible members are forgotten even if they are listed
      */
     void partStrangers(Versions versions) {
         Predicate<Node> fits = node -> VersionCheck.fit(node.versions(), versions);
         for (Node node : members.remove(node -> !isSelf(node) && (listing.excludes(node.name()) || !fits.test(node)))) {
-            boolean hasRoom = strangers.hasRoomFor(ProbeGroup.bytes(node.name(), node.meta()));
+            boolean hasRoom = unknownMembers.hasRoomFor(ProbeGroup.bytes(node.name(), node.meta()));
             if (hasRoom && !node.isGone() && fits.test(node)) {
                 place(node, true);
             } else {
@@ -101,36 +102,39 @@ final class NodeTable {
         }
     }
 
-    /** Whether it is known which nodes there are. */
+    /** Returns whether the node names are known. */
     boolean areListed() {
         return listing.knowsNodes();
     }
 
-    /** The number that all formulas of the protocol mean: the dead ones not yet forgotten and this node included, no strangers. */
+    /**
+     * Returns the group size for the protocol's formulas. It includes this node and the dead nodes that are not yet
+     * forgotten, but no unknown members.
+     */
     int known() {
         return members.size();
     }
 
-    /** This node included, and no strangers; in the order in which they became known. */
+    /** Returns the members in insertion order, including this node and excluding unknown members. */
     List<Node> members() {
         return members.all();
     }
 
-    /** The members, then the strangers. */
+    /** Returns the members, followed by the unknown members. */
     List<Node> all() {
-        if (strangers.size() == 0) {
+        if (unknownMembers.size() == 0) {
             return members.all();
         }
         List<Node> all = new ArrayList<>(members.all());
-        all.addAll(strangers.all());
+        all.addAll(unknownMembers.all());
         return all;
     }
 
     boolean hasStrangers() {
-        return strangers.size() > 0;
+        return unknownMembers.size() > 0;
     }
 
-    /** Another number whenever a node came, was forgotten, or changed in its status, its metadata or its address. */
+    /** Returns a number that changes when a node is added or removed, or its status, metadata or address changes. */
     long revision() {
         return revision;
     }
@@ -139,10 +143,10 @@ final class NodeTable {
         revision++;
     }
 
-    /** A node is about to say something else about itself. */
+    /** Accounts for a node's new metadata. Call it before the change. */
     void metaChanges(Node node, Bytes meta) {
         if (nodes.containsKey(node.name())) {
-            circle(node).grow(meta.length() - node.meta().length());
+            groupOf(node).grow(meta.length() - node.meta().length());
         }
         changed();
     }
@@ -155,13 +159,13 @@ final class NodeTable {
         return node.name().equals(selfName);
     }
 
-    /** Whether this is a stranger's name, or would be one's. */
+    /** Returns whether the name belongs, or would belong, to an unknown member. */
     boolean isStranger(String name) {
         Node node = nodes.get(name);
         return node == null ? listing.excludes(name) : node.isStranger();
     }
 
-    /** Whether a member may be there: anybody may be before it is known which nodes there are. */
+    /** Returns whether a member has this endpoint. Always true before the node names are known. */
     boolean mayBeMember(Endpoint endpoint) {
         if (!listing.knowsNodes()) {
             return true;
@@ -174,40 +178,40 @@ final class NodeTable {
         return false;
     }
 
-    /** Up to {@code count} other members that fulfil the condition, at random. */
+    /** Returns up to {@code count} random other members that match the condition. */
     List<Node> choose(int count, Predicate<Node> condition) {
         return members.choose(count, node -> !isSelf(node) && condition.test(node));
     }
 
-    /** A stranger that fulfils the condition, at random; at most one. */
+    /** Returns at most one random unknown member that matches the condition. */
     List<Node> chooseStranger(Predicate<Node> condition) {
-        return strangers.size() == 0 ? List.of() : strangers.choose(1, condition);
+        return unknownMembers.size() == 0 ? List.of() : unknownMembers.choose(1, condition);
     }
 
     /**
-     * The next member of the ring that fulfils the condition, or null after everybody was asked in vain.
+     * Returns the next member in the probe ring that matches the condition, or null if none does.
      *
-     * @param keepGone how long those gone are kept, in nanoseconds; at the end of a round they are forgotten
+     * @param keepGone how long dead and departed nodes are kept, in nanoseconds; they are removed at the end of a round
      */
     @Nullable
     Node nextToProbe(long now, long keepGone, Predicate<Node> condition) {
         return next(members, now - keepGone, condition);
     }
 
-    /** As {@link #nextToProbe}, of the strangers. */
+    /** Like {@link #nextToProbe}, but for the unknown members. */
     @Nullable
     Node nextStranger(long now, long keepGone, Predicate<Node> condition) {
-        return next(strangers, now - keepGone, condition);
+        return next(unknownMembers, now - keepGone, condition);
     }
 
-    private @Nullable Node next(ProbeGroup circle, long forgetBefore, Predicate<Node> condition) {
-        ProbeRing ring = circle.ring();
-        for (int asked = 0; asked <= circle.size(); asked++) {
+    private @Nullable Node next(ProbeGroup group, long forgetBefore, Predicate<Node> condition) {
+        ProbeRing ring = group.ring();
+        for (int visited = 0; visited <= group.size(); visited++) {
             if (ring.isAtEnd()) {
-                forgetGone(circle, forgetBefore);
+                forgetGone(group, forgetBefore);
                 ring.startRound();
             }
-            Node node = circle.size() == 0 ? null : nodes.get(ring.next());
+            Node node = group.size() == 0 ? null : nodes.get(ring.next());
             if (node != null && !isSelf(node) && condition.test(node)) {
                 return node;
             }
@@ -215,13 +219,13 @@ final class NodeTable {
         return null;
     }
 
-    /** @param before those that went earlier are forgotten */
+    /** Removes the nodes that died or left before the given time. */
     void forgetGone(long before) {
         if (!hasGone()) {
             return;
         }
         forgetGone(members, before);
-        forgetGone(strangers, before);
+        forgetGone(unknownMembers, before);
     }
 
     private boolean hasGone() {
@@ -233,8 +237,8 @@ final class NodeTable {
         return false;
     }
 
-    private void forgetGone(ProbeGroup circle, long before) {
-        circle.remove(node -> node.isGone() && node.since() < before && !isSelf(node))
+    private void forgetGone(ProbeGroup group, long before) {
+        group.remove(node -> node.isGone() && node.since() < before && !isSelf(node))
                 .forEach(this::forget);
     }
 

@@ -1,19 +1,19 @@
 package dev.metallbj.memberlist.state;
 
-/** Things worth counting that change no member. */
+/** The protocol events that are counted for metrics. */
 public enum Note {
-    /** This node suspects another because of a probe of its own. */
+    /** This node suspects a member after a failed local probe. */
     SUSPECTED,
-    /** A member was declared dead at once: its port refuses connections. */
+    /** A member was declared dead immediately because its port refuses connections. */
     REFUSED,
-    /** A member is silent, but its kernel answers: its process is paused. */
+    /** A member does not respond but its kernel does, so its process is paused. */
     PAUSED,
-    /** This node contradicted news that it is suspect, dead, or different. */
+    /** This node refuted an update that listed it as suspect, as dead, or with other metadata. */
     REFUTED,
-    /** Somebody calls a member dead that answered this node just now; it is only suspected here. */
+    /** A dead message about a member that had just responded was treated as a suspicion. */
     DOUBTED,
-    /** News with a name, an address or metadata that no node can have; it is ignored. */
+    /** An update with an invalid name, address, metadata or versions was ignored. */
     BAD_NEWS,
-    /** This node was stopped for a while and gave everybody so much more time. */
+    /** This node was paused, and extended its suspicions by the length of the pause. */
     STALLED
 }

@@ -6,11 +6,11 @@ import dev.metallbj.memberlist.wire.MessageEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the outputs of one step, and fills every packet that has room with waiting news. */
+/** Collects the outputs of one step, and piggybacks queued broadcasts on every packet that has room. */
 final class Outbox {
     private final BroadcastQueue queue;
-    /** News of strangers waits until there is no other: it may never end. */
-    private final BroadcastQueue strangersQueue;
+    /** Updates about unknown members are sent only when no others are queued, because they may never stop. */
+    private final BroadcastQueue unknownMemberQueue;
 
     private final NodeTable nodes;
     private final int packetBudget;
@@ -19,10 +19,12 @@ final class Outbox {
     private int refused;
     private String lastRefused = "";
 
-    /** @param packetBudget bytes for messages in one packet, without the envelopes */
-    Outbox(BroadcastQueue queue, BroadcastQueue strangersQueue, NodeTable nodes, int packetBudget) {
+    /**
+     * @param packetBudget the bytes available for messages in one packet, excluding the envelopes
+     */
+    Outbox(BroadcastQueue queue, BroadcastQueue unknownMemberQueue, NodeTable nodes, int packetBudget) {
         this.queue = queue;
-        this.strangersQueue = strangersQueue;
+        this.unknownMemberQueue = unknownMemberQueue;
         this.nodes = nodes;
         this.packetBudget = packetBudget;
     }
@@ -35,62 +37,66 @@ final class Outbox {
         add(new Output.Noted(note, node));
     }
 
-    /** There is no room for this node. One exchange may bring thousands, which are told together. */
+    /**
+     * Records a node that was rejected for lack of room. One sync may bring thousands, so they are reported together.
+     */
     void refuse(String node) {
         refused++;
         lastRefused = node;
     }
 
-    /** Queues news for gossip, and asks for a round of it soon; that of a stranger waits for the next. */
-    void broadcast(String subject, Message.News news) {
-        if (nodes.isStranger(news.node())) {
-            strangersQueue.add(subject, MessageEncoder.encode(news));
+    /** Queues an update, and requests an early gossip round unless it is about an unknown member. */
+    void broadcast(String subject, Message.News update) {
+        if (nodes.isStranger(update.node())) {
+            unknownMemberQueue.add(subject, MessageEncoder.encode(update));
         } else {
-            queue.add(subject, MessageEncoder.encode(news));
+            queue.add(subject, MessageEncoder.encode(update));
             urgent = true;
         }
     }
 
-    /** Whether news waits to be sent. */
     boolean hasNews() {
-        return queue.size() + strangersQueue.size() > 0;
+        return queue.size() + unknownMemberQueue.size() > 0;
     }
 
-    /** Whether news was queued since this was asked last. */
+    /** Returns whether an early gossip round was requested since the last call. */
     boolean takeUrgency() {
         boolean was = urgent;
         urgent = false;
         return was;
     }
 
-    /** A message for one node, with as much news as fits. Strangers get none: who asks all the time would use it up. */
+    /**
+     * Sends a message with as many broadcasts as fit. Unknown members get no broadcasts, because one that pings
+     * constantly would use up the retransmissions.
+     */
     void send(Endpoint to, Message message) {
         byte[] first = MessageEncoder.encode(message);
         List<byte[]> parts = new ArrayList<>();
         parts.add(first);
         if (hasNews() && nodes.mayBeMember(to)) {
-            parts.addAll(news(packetBudget - first.length - DatagramEncoder.partOverhead()));
+            parts.addAll(takeBroadcasts(packetBudget - first.length - DatagramEncoder.partOverhead()));
         }
         add(new Output.Send(to, parts, false));
     }
 
-    /** Messages for one node, and nothing else. */
+    /** Sends messages without piggybacked broadcasts. */
     void sendExactly(Node to, List<Message> messages) {
         List<byte[]> parts = messages.stream().map(MessageEncoder::encode).toList();
-        add(new Output.Send(to.endpoint(), parts, wantsCrc(to)));
+        add(new Output.Send(to.endpoint(), parts, supportsCrc(to)));
     }
 
-    /** News alone; returns what was sent, nothing if there is none. */
+    /** Sends a packet of only broadcasts and returns them. Sends nothing if there are none. */
     List<byte[]> gossip(Node to) {
-        List<byte[]> parts = news(packetBudget);
+        List<byte[]> parts = takeBroadcasts(packetBudget);
         send(to, parts);
         return parts;
     }
 
-    /** Sends what another one has got. */
+    /** Sends already encoded messages, without counting a transmission. */
     void send(Node to, List<byte[]> parts) {
         if (!parts.isEmpty()) {
-            add(new Output.Send(to.endpoint(), parts, wantsCrc(to)));
+            add(new Output.Send(to.endpoint(), parts, supportsCrc(to)));
         }
     }
 
@@ -107,13 +113,13 @@ final class Outbox {
         return drained;
     }
 
-    private List<byte[]> news(int limit) {
-        BroadcastQueue first = queue.size() > 0 ? queue : strangersQueue;
+    private List<byte[]> takeBroadcasts(int limit) {
+        BroadcastQueue first = queue.size() > 0 ? queue : unknownMemberQueue;
         return first.take(limit, DatagramEncoder.partOverhead(), nodes.known());
     }
 
-    /** From protocol 5 on receivers understand the checksum. */
-    private static boolean wantsCrc(Node to) {
+    /** Protocol version 5 added the checksum. */
+    private static boolean supportsCrc(Node to) {
         return to.versions().protocolMax() >= 5;
     }
 }

@@ -5,79 +5,79 @@ import dev.metallbj.memberlist.wire.Message;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Something to do, or to know. */
+/** An action for the agent to perform, or an event for it to report. */
 public sealed interface Output {
     /**
-     * Send one UDP packet.
+     * Sends one UDP packet.
      *
-     * @param parts encoded messages, at least one; together with the envelopes they fit into UDPBufferSize
+     * @param parts at least one encoded message; together with the envelopes they fit into UDPBufferSize
      * @param crc whether the packet carries a checksum
      */
     record Send(Endpoint to, List<byte[]> parts, boolean crc) implements Output {}
 
     /**
-     * Connect, send the ping, read the answer, and say what happens by the inputs {@link Input.StreamConnected},
+     * Sends a ping over TCP. The agent reports the result with {@link Input.StreamConnected},
      * {@link Input.StreamRefused} and {@link Input.StreamAcked}.
      *
-     * @param giveUpAt close the stream at this time
+     * @param giveUpAt when to close the stream
      */
     record PingByStream(Endpoint to, Message.Ping ping, long giveUpAt) implements Output {}
 
     /**
-     * Connect, send {@link Membership#localState}, read the other state, and give it as {@link Input.Exchanged}. At most one exchange with
-     * an endpoint at a time; a second request for it may be ignored.
+     * Starts a push/pull sync: the agent sends {@link Membership#localState} and passes the response as
+     * {@link Input.Exchanged}. It may ignore the request while another sync with the endpoint is in progress.
      *
-     * @param join whether this node joins
+     * @param join whether this node is joining
      */
     record Exchange(Endpoint to, boolean join) implements Output {}
 
-    /** A node became a member, or one again. */
+    /** A node joined or rejoined. */
     record Joined(Member member) implements Output {}
 
-    /** A member says something else about itself: its metadata changed. */
+    /** A member's metadata changed. */
     record Updated(Member member) implements Output {}
 
-    /** A node is no member any more; its status says whether it died or left. */
+    /** A member died or left; its status shows which. */
     record Gone(Member member) implements Output {}
 
-    /** Two nodes use one name; the news of the second is ignored. */
+    /** Two nodes use the same name. Updates about the second are ignored. */
     record NameConflict(Member known, InetAddress claimed) implements Output {}
 
     /**
-     * Nodes were not taken that are not listed: those known take all the room for such.
+     * Unlisted nodes were rejected because their memory limit is reached.
      *
-     * @param count of the news of them
-     * @param node the last of them
+     * @param count the number of rejected updates
+     * @param node the last rejected node
      */
     record Refused(int count, String node) implements Output {}
 
-    /** Another member's program has said something to this one. Anybody may have sent it who may gossip. */
+    /** An application message arrived. Any host that can gossip may have sent it. */
     record Told(Bytes content) implements Output {}
 
-    /** A state that came in a push/pull was not merged. */
+    /** A peer's state in a push/pull sync was rejected. */
     record ExchangeRefused(String reason) implements Output {}
 
-    /** Everybody was told that this node leaves; it may stop. */
+    /** The group has been notified that this node is leaving, so it may stop. */
     record LeaveSent() implements Output {}
 
     /**
-     * A node answered a question of this one.
+     * A node acked a probe.
      *
-     * @param nanos since it was asked
-     * @param way by which the answer came
+     * @param nanos the round-trip time
+     * @param way the path of the ack
      */
     record Answered(String node, long nanos, Way way) implements Output {}
 
-    /** How an answer came. */
+    /** The path by which an ack arrived. */
     enum Way {
-        /** From the node itself, by UDP. */
+        /** Over UDP, from the node itself. */
         DIRECT,
-        /** By UDP, through another member. */
+        /** Over UDP, through another member. */
         RELAYED,
-        /** By TCP. */
+        /** Over TCP. */
         STREAM
     }
 
-    /** Something to count. {@code node} is who it is about. */
+    /** A protocol event about {@code node} occurred, which the agent counts. */
     record Noted(Note note, String node) implements Output {}
 }

@@ -5,12 +5,12 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.ReplyTo;
 import dev.metallbj.memberlist.wire.Versions;
 
-/** What this node says about itself: its incarnation, which it alone raises, and the news of it. */
+/** Manages the local node's entry: its incarnation, which only it may raise, and its alive broadcasts. */
 final class OwnEntry {
     private static final long MAX_INCARNATION = 0xffff_ffffL;
 
     private final Node node;
-    private final Versions usual;
+    private final Versions initialVersions;
     private final ReplyTo replyTo;
     private final Outbox outbox;
     private final Awareness awareness;
@@ -18,7 +18,7 @@ final class OwnEntry {
 
     OwnEntry(Self self, NodeTable nodes, Outbox outbox, Awareness awareness, long now) {
         this.node = new Node(self.name(), self.endpoint(), self.meta(), self.versions(), nodes, now);
-        this.usual = self.versions();
+        this.initialVersions = self.versions();
         this.replyTo =
                 new ReplyTo(Bytes.of(self.endpoint().address()), self.endpoint().port(), self.name());
         this.outbox = outbox;
@@ -55,10 +55,10 @@ final class OwnEntry {
     }
 
     /**
-     * Contradicts news about this node. The news waits under the own address and not under the name, as in the originals: an earlier one
-     * under the name is not replaced.
+     * Refutes an update about this node. As in hashicorp/memberlist, the broadcast is queued under the address, so it
+     * does not replace an earlier one that is queued under the name.
      *
-     * @param accused incarnation of the wrong news; the highest there is cannot be contradicted and is ignored
+     * @param accused the update's incarnation; the maximum value cannot be refuted and is ignored
      */
     void refute(long accused) {
         if (accused >= MAX_INCARNATION || node.incarnation() >= MAX_INCARNATION) {
@@ -75,28 +75,28 @@ final class OwnEntry {
         change(meta, node.versions(), now);
     }
 
-    /** A join is refused when the versions of the group and of this node do not fit; this node is the newcomer and follows. */
+    /** Adopts the group's versions, because a node with incompatible versions cannot join. */
     void adoptVersions(Versions versions, long now) {
         change(node.meta(), versions, now);
     }
 
-    /** Goes back to the versions of its kind: among listed nodes there is nobody to follow. */
+    /** Restores the initial versions, which all listed nodes are compatible with. */
     void restoreVersions(long now) {
-        if (!node.versions().equals(usual)) {
-            adoptVersions(usual, now);
+        if (!node.versions().equals(initialVersions)) {
+            adoptVersions(initialVersions, now);
         }
     }
 
     private void change(Bytes meta, Versions versions, long now) {
         if (leaving) {
-            return; // news of a higher incarnation would make it a member again
+            return; // an alive message with a higher incarnation would undo the leave
         }
         long next = Math.min(node.incarnation() + 1, MAX_INCARNATION);
         node.alive(node.endpoint(), meta, versions, next, now);
         announce();
     }
 
-    /** Says again what it said last. */
+    /** Broadcasts this node's current alive message. */
     void announce() {
         outbox.broadcast(node.name(), alive());
     }

@@ -6,30 +6,29 @@ import java.time.Duration;
  * The protocol parameters, which trade detection speed against traffic and false positives. The names are those of
  * hashicorp/memberlist.
  *
- * @param tcpTimeout for a whole stream: connecting, the exchange, closing. Too short breaks exchanges of large groups
- *     on slow networks
- * @param indirectChecks how many others are asked to ping a node that does not answer us. More survive more loss, and
- *     cost that many packets for each missing answer
- * @param retransmitMult each piece of news is sent this often, times ceil(log10(n + 1)). More reaches everybody in
- *     spite of loss; traffic grows in proportion
- * @param suspicionMult a suspect has this many probe intervals, times log10(n), to refute. Less detects faster and
- *     buries a node that is merely slow; the others whose confirmation makes it faster are this number less two
- * @param suspicionMaxTimeoutMult without any confirmation a suspicion lasts this many times longer. Protects the group
- *     from one node whose own network is broken
- * @param pushPullInterval between exchanges of everything with one node; longer above 32 nodes. Heals what gossip
- *     missed, at the cost of the whole state each time
- * @param probeTimeout until others are asked to ping. Should exceed the usual round trip; shorter costs packets, not
- *     correctness
- * @param probeInterval between probes, and how long one may take in all. A dead node is noticed after this times about
- *     n/(n-1) in the mean
- * @param disableTcpPings do not ask by TCP what UDP did not answer. Loses what tells a paused process from a dead node
- * @param awarenessMaxMultiplier a node that seems to be slow itself multiplies its probe interval by up to this
- * @param gossipNodes to how many nodes news goes each time
- * @param gossipInterval between rounds of gossip. Shorter spreads news faster, with more packets
- * @param gossipToTheDeadTime how long news still goes to a dead node, so that it can refute; after that it is forgotten
- * @param udpBufferSize largest UDP payload, in bytes. Beyond the path's MTU packets are fragmented
- * @param adoptVersions a newcomer announces the versions of the first node that it meets, so that a group of serf lets
- *     it in. The originals do not; false is for comparison with them
+ * @param tcpTimeout the timeout for a whole stream. A short one breaks the syncs of large groups on slow networks
+ * @param indirectChecks how many members are asked to ping an unresponsive node. A higher number tolerates more loss,
+ *     and costs more packets per missed ack
+ * @param retransmitMult each broadcast is sent this many times ceil(log10(n + 1)). A higher number tolerates more loss,
+ *     and increases traffic in proportion
+ * @param suspicionMult a suspect has this many probe intervals times log10(n) to refute. A lower number detects
+ *     failures faster, but may declare a slow node dead. A suspicion needs this number minus two confirmations to reach
+ *     its minimum timeout
+ * @param suspicionMaxTimeoutMult an unconfirmed suspicion lasts this many times the minimum, which protects the group
+ *     from a node with a broken network
+ * @param pushPullInterval the time between full state syncs, scaled up above 32 nodes. Syncs repair what gossip missed
+ * @param probeTimeout the time to wait for an ack before pinging indirectly. It should exceed the usual round trip; a
+ *     shorter one only costs packets
+ * @param probeInterval the time between probes, and the time limit of each. On average, a dead node is probed after
+ *     about n/(n-1) intervals
+ * @param disableTcpPings turns off the TCP fallback ping, which distinguishes a paused process from a dead node
+ * @param awarenessMaxMultiplier the largest factor by which a node with poor local health scales its probe interval
+ * @param gossipNodes how many nodes receive each round of gossip
+ * @param gossipInterval the time between rounds of gossip. A shorter one spreads updates faster, with more packets
+ * @param gossipToTheDeadTime how long a dead node still receives gossip, so that it can refute, before it is forgotten
+ * @param udpBufferSize the largest UDP payload, in bytes. Packets larger than the path MTU are fragmented
+ * @param adoptVersions whether a new member adopts the versions of the first node that it contacts, so that a Serf
+ *     group accepts it. hashicorp/memberlist does not; use false to compare with it
  */
 public record Parameters(
         Duration tcpTimeout,
@@ -47,7 +46,7 @@ public record Parameters(
         Duration gossipToTheDeadTime,
         int udpBufferSize,
         boolean adoptVersions) {
-    /** memberlist's own values for one network. A dead node of three is gone after about six seconds. */
+    /** hashicorp/memberlist's defaults for a LAN. In a group of three, a failure is detected in about six seconds. */
     public static final Parameters LAN = new Parameters(
             Duration.ofSeconds(10),
             3,
@@ -65,7 +64,7 @@ public record Parameters(
             1400,
             true);
 
-    /** memberlist's own values for long distances. */
+    /** hashicorp/memberlist's defaults for a WAN. */
     public static final Parameters WAN = new Parameters(
             Duration.ofSeconds(30),
             3,
@@ -106,18 +105,18 @@ public record Parameters(
             true);
 
     public Parameters {
-        positive("TCPTimeout", tcpTimeout);
-        positive("PushPullInterval", pushPullInterval);
-        positive("ProbeTimeout", probeTimeout);
-        positive("ProbeInterval", probeInterval);
-        positive("GossipInterval", gossipInterval);
-        positive("GossipToTheDeadTime", gossipToTheDeadTime);
-        atLeast("IndirectChecks", indirectChecks, 0);
-        atLeast("RetransmitMult", retransmitMult, 1);
-        atLeast("SuspicionMult", suspicionMult, 1);
-        atLeast("SuspicionMaxTimeoutMult", suspicionMaxTimeoutMult, 1);
-        atLeast("AwarenessMaxMultiplier", awarenessMaxMultiplier, 1);
-        atLeast("GossipNodes", gossipNodes, 1);
+        requirePositive("TCPTimeout", tcpTimeout);
+        requirePositive("PushPullInterval", pushPullInterval);
+        requirePositive("ProbeTimeout", probeTimeout);
+        requirePositive("ProbeInterval", probeInterval);
+        requirePositive("GossipInterval", gossipInterval);
+        requirePositive("GossipToTheDeadTime", gossipToTheDeadTime);
+        requireAtLeast("IndirectChecks", indirectChecks, 0);
+        requireAtLeast("RetransmitMult", retransmitMult, 1);
+        requireAtLeast("SuspicionMult", suspicionMult, 1);
+        requireAtLeast("SuspicionMaxTimeoutMult", suspicionMaxTimeoutMult, 1);
+        requireAtLeast("AwarenessMaxMultiplier", awarenessMaxMultiplier, 1);
+        requireAtLeast("GossipNodes", gossipNodes, 1);
         if (udpBufferSize < 700 || udpBufferSize > 65_507) {
             throw new IllegalArgumentException("UDPBufferSize: " + udpBufferSize
                     + " bytes; an alive message with all its metadata needs 700, and UDP carries at most 65507");
@@ -130,33 +129,33 @@ public record Parameters(
     }
 
     /**
-     * After how much silence a suspect of our kind may be declared dead, in nanoseconds.
+     * Returns the minimum suspicion timeout for a member of this implementation, in nanoseconds.
      *
-     * @param nodes how many are known, at least 1
+     * @param nodes the group size, at least 1
      */
     public long shortestSuspicion(int nodes) {
         return GroupSize.suspicionTimeout(suspicionMult, nodes, probeInterval);
     }
 
     /**
-     * How long a member of our kind must have been silent before anybody can call it dead, in nanoseconds: one probe without an answer, and the
-     * shortest suspicion.
+     * Returns how long a member of this implementation must be unresponsive before it can be declared dead, in
+     * nanoseconds: one failed probe plus the minimum suspicion timeout.
      *
-     * @param nodes how many are known, at least 1
+     * @param nodes the group size, at least 1
      */
     public long shortestDetection(int nodes) {
         return probeInterval.toNanos() + shortestSuspicion(nodes);
     }
 
-    private static void positive(String name, Duration value) {
+    private static void requirePositive(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
             throw new IllegalArgumentException(name + ": " + value.toMillis() + "ms; it must be longer than 0");
         }
     }
 
-    private static void atLeast(String name, int value, int smallest) {
-        if (value < smallest) {
-            throw new IllegalArgumentException(name + ": " + value + "; it must be at least " + smallest);
+    private static void requireAtLeast(String name, int value, int min) {
+        if (value < min) {
+            throw new IllegalArgumentException(name + ": " + value + "; it must be at least " + min);
         }
     }
 }

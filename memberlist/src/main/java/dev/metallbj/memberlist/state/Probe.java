@@ -1,28 +1,28 @@
 package dev.metallbj.memberlist.state;
 
-/** One question to one node: are you there? */
+/** The state of one probe of one node. */
 final class Probe {
     private final long sequence;
     private final String node;
-    /** Whether this is a turn of the ring, which counts for {@link Awareness}, or an extra look at a suspect. */
+    /** True for a scheduled probe, which affects the {@link Awareness}, and false for a recheck of a suspect. */
     private final boolean regular;
 
-    private final long askedAt;
-    private final long askOthersAt;
-    private long verdictAt;
-    private boolean othersAsked;
+    private final long sentAt;
+    private final long indirectPingAt;
+    private long deadline;
+    private boolean indirectPingsSent;
     private Silence silence = Silence.TOTAL;
     private int expectedNacks;
     private int nacks;
     private boolean stream;
 
-    Probe(long sequence, String node, boolean regular, long askedAt, long askOthersAt, long verdictAt) {
+    Probe(long sequence, String node, boolean regular, long sentAt, long indirectPingAt, long deadline) {
         this.sequence = sequence;
         this.node = node;
         this.regular = regular;
-        this.askedAt = askedAt;
-        this.askOthersAt = askOthersAt;
-        this.verdictAt = verdictAt;
+        this.sentAt = sentAt;
+        this.indirectPingAt = indirectPingAt;
+        this.deadline = deadline;
     }
 
     long sequence() {
@@ -38,38 +38,42 @@ final class Probe {
     }
 
     long askedAt() {
-        return askedAt;
+        return sentAt;
     }
 
     long verdictAt() {
-        return verdictAt;
+        return deadline;
     }
 
-    /** When something is to be done next. */
+    /** Returns when the next stage of the probe is due. */
     long wakeAt() {
-        return othersAsked ? verdictAt : Math.min(askOthersAt, verdictAt);
+        return indirectPingsSent ? deadline : Math.min(indirectPingAt, deadline);
     }
 
     boolean mustAskOthers(long now) {
-        return !othersAsked && now >= askOthersAt;
+        return !indirectPingsSent && now >= indirectPingAt;
     }
 
-    /** @param answersBy the verdict waits so long for what others and TCP say, in case this node was stopped and asked them late */
+    /**
+     * Records that the indirect pings were sent.
+     *
+     * @param answersBy the earliest time at which the probe may fail, in case a pause delayed the indirect pings
+     */
     void othersAsked(int nacksExpected, long answersBy) {
-        othersAsked = true;
-        verdictAt = Math.max(verdictAt, answersBy);
+        indirectPingsSent = true;
+        deadline = Math.max(deadline, answersBy);
         expectedNacks = nacksExpected;
     }
 
     boolean isDue(long now) {
-        return now >= verdictAt;
+        return now >= deadline;
     }
 
     void streamOpened() {
         stream = true;
     }
 
-    /** Whether it was asked by TCP too. */
+    /** Returns whether a TCP ping was also sent. */
     boolean hasStream() {
         return stream;
     }
@@ -86,7 +90,10 @@ final class Probe {
         nacks++;
     }
 
-    /** How much a failed probe says about this node's own health: messengers that did not report back, or, without any, one. */
+    /**
+     * Returns how much a failed probe raises the local health score: the number of missing nacks, or 1 if none were
+     * expected.
+     */
     int awarenessDelta() {
         return expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
     }

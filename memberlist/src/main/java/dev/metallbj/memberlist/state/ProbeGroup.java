@@ -6,23 +6,22 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** Nodes that are probed in turn, and of which some are chosen at random. */
+/** A set of nodes that supports round-robin probing, random selection and a memory limit. */
 final class ProbeGroup {
-    /** In groups up to this size a look at all of them is cheaper than random tries. */
-    private static final int SCAN_ALL = 16;
+    /** Up to this size, scanning all nodes is cheaper than random sampling. */
+    private static final int FULL_SCAN_THRESHOLD = 16;
 
-    /** What a node takes besides its name and metadata, in the same measure. */
+    /** The estimated size of a node without its name and metadata. */
     static final int BYTES_EACH = 128;
 
     private final RandomGenerator random;
     private final int maxBytes;
     private int bytes;
-    /** In the order in which they came. */
-    private final List<Node> row = new ArrayList<>();
+    /** In insertion order. */
+    private final List<Node> nodes = new ArrayList<>();
 
     private final ProbeRing ring;
 
-    /** @param maxBytes see {@link #hasRoomFor} */
     ProbeGroup(RandomGenerator random, int maxBytes) {
         this.random = random;
         this.maxBytes = maxBytes;
@@ -30,39 +29,39 @@ final class ProbeGroup {
     }
 
     int size() {
-        return row.size();
+        return nodes.size();
     }
 
-    /** In the order in which they came; not to be changed. */
+    /** Returns the nodes in insertion order. The caller must not modify the list. */
     List<Node> all() {
-        return row;
+        return nodes;
     }
 
-    /** What a node takes here, roughly as in an exchange. */
+    /** Estimates a node's size, roughly as in a push/pull sync. */
     static int bytes(String name, Bytes meta) {
         return BYTES_EACH + name.length() + meta.length();
     }
 
-    /** Whether the bound is kept with so many bytes more. Who need not keep it is added all the same. */
-    boolean hasRoomFor(int more) {
-        return bytes + more <= maxBytes;
+    /** Returns whether this many more bytes fit. {@link #add} does not check it, because listed nodes are exempt. */
+    boolean hasRoomFor(int extraBytes) {
+        return bytes + extraBytes <= maxBytes;
     }
 
-    /** The metadata of a node in here has become so much longer. */
-    void grow(int more) {
-        bytes += more;
+    /** Accounts for a change in the length of a node's metadata. */
+    void grow(int extraBytes) {
+        bytes += extraBytes;
     }
 
     void add(Node node) {
         bytes += bytes(node.name(), node.meta());
-        row.add(node);
+        nodes.add(node);
         ring.add(node.name());
     }
 
-    /** Takes out all that fulfil the condition, and returns them. */
+    /** Removes and returns the nodes that match the condition. */
     List<Node> remove(Predicate<Node> condition) {
         List<Node> removed = new ArrayList<>();
-        row.removeIf(node -> {
+        nodes.removeIf(node -> {
             boolean remove = condition.test(node);
             if (remove) {
                 bytes -= bytes(node.name(), node.meta());
@@ -74,28 +73,27 @@ final class ProbeGroup {
         return removed;
     }
 
-    /** The order of the turns. */
     ProbeRing ring() {
         return ring;
     }
 
-    /** Up to {@code count} that fulfil the condition, at random. */
+    /** Returns up to {@code count} random nodes that match the condition. */
     List<Node> choose(int count, Predicate<Node> condition) {
         List<Node> picked = new ArrayList<>(count);
-        if (row.size() > SCAN_ALL) {
+        if (nodes.size() > FULL_SCAN_THRESHOLD) {
             for (int tries = 4 * count; tries > 0 && picked.size() < count; tries--) {
-                Node node = row.get(random.nextInt(row.size()));
+                Node node = nodes.get(random.nextInt(nodes.size()));
                 if (!picked.contains(node) && condition.test(node)) {
                     picked.add(node);
                 }
             }
         }
-        return picked.size() == count ? picked : chooseOfAll(count, condition);
+        return picked.size() == count ? picked : chooseByScan(count, condition);
     }
 
-    private List<Node> chooseOfAll(int count, Predicate<Node> condition) {
-        List<Node> candidates = new ArrayList<>(row.size());
-        for (Node node : row) {
+    private List<Node> chooseByScan(int count, Predicate<Node> condition) {
+        List<Node> candidates = new ArrayList<>(nodes.size());
+        for (Node node : nodes) {
             if (condition.test(node)) {
                 candidates.add(node);
             }

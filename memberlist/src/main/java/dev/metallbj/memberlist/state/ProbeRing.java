@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The order in which nodes are probed: all of them once per round. From one round to the next neighbours may change places, so that no two
- * nodes probe in step for long, and nobody waits for more than one round and one turn. (A full shuffle, as in the originals, lets some wait
- * for two rounds.) A few nodes keep their order: for them one turn more is half a round.
+ * Orders the probes so that each node is probed once per round. Adjacent nodes may swap places between rounds, so that
+ * no two members stay in lockstep and no node waits longer than one round plus one interval. With the full shuffle of
+ * hashicorp/memberlist, a node can wait for two rounds. Small groups keep their order, because one extra interval is a
+ * large part of their round.
  */
 final class ProbeRing {
-    /** Up to so many names, the own one included. */
-    private static final int KEEP_ORDER = 8;
+    /** The largest group that keeps its order, including this node. */
+    private static final int MAX_FIXED_ORDER_SIZE = 8;
 
     private final List<String> names = new ArrayList<>();
     private final RandomGenerator random;
@@ -21,7 +22,7 @@ final class ProbeRing {
         this.random = random;
     }
 
-    /** Puts the name at a random place. */
+    /** Inserts the name at a random position. */
     void add(String name) {
         names.add(name);
         swap(names.size() - 1, random.nextInt(names.size()));
@@ -45,7 +46,7 @@ final class ProbeRing {
     /** Starts another round, in nearly the same order. */
     void startRound() {
         next = 0;
-        if (names.size() <= KEEP_ORDER) {
+        if (names.size() <= MAX_FIXED_ORDER_SIZE) {
             return;
         }
         for (int i = 1 + random.nextInt(2); i < names.size(); i += 2) {
@@ -55,7 +56,7 @@ final class ProbeRing {
         }
     }
 
-    /** The next name of this round; only when not at the end. */
+    /** Returns the next name of this round. The round must not be at its end. */
     String next() {
         return names.get(next++);
     }

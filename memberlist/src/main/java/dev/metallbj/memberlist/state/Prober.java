@@ -14,25 +14,27 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one node after the other whether it lives: by UDP, then through others and by TCP, and suspects it at the end (SWIM section 3).
+ * Probes the members in turn (SWIM section 3). It pings over UDP, then indirectly and over TCP, and suspects a member
+ * that does not ack.
  *
- * <p>Groups of up to {@link #FEW} members follow the {@link PairSchedule}. Larger groups probe one member per interval.
+ * <p>Groups of up to {@link #SMALL_GROUP_SIZE} members follow the {@link PairSchedule}. Larger groups probe one member per interval.
  */
 final class Prober {
-    /** A late answer counts for so long after the verdict. */
-    private static final long KEEP_JUDGED = Duration.ofSeconds(5).toNanos();
+    /** How long a late ack still counts after its probe has failed. */
+    private static final long LATE_ACK_WINDOW = Duration.ofSeconds(5).toNanos();
 
     /**
-     * Nobody is suspected for a silence shorter than this. CPU quotas are given for 100 ms at a time: who has used up the own part does not
-     * run for up to 90 ms, again and again, and would be suspected each time.
+     * The minimum silence before a suspicion. CPU quotas are granted per 100 ms, so a throttled process repeatedly
+     * stops for up to 90 ms and would otherwise be suspected each time.
      */
-    private static final long QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
+    private static final long CPU_QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
 
-    /** At most one stranger is asked in this time: all of them within about a minute. */
-    private static final long STRANGERS_TURN = Duration.ofMillis(250).toNanos();
+    /** At most one unknown member is probed per interval, which covers all of them in about a minute. */
+    private static final long UNKNOWN_MEMBER_PROBE_INTERVAL =
+            Duration.ofMillis(250).toNanos();
 
-    /** Members, this node and the dead included. */
-    private static final int FEW = 8;
+    /** Includes this node and the dead nodes. */
+    private static final int SMALL_GROUP_SIZE = 8;
 
     private static final int NACK_PROTOCOL = 4;
     private static final int STREAM_PING_PROTOCOL = 3;
@@ -46,12 +48,12 @@ final class Prober {
     private final Sequence sequence;
     private final PairSchedule pairs;
     private final Map<Long, Probe> probes = new HashMap<>();
-    /** Those whose verdict was given, or who answered by UDP and not yet by TCP, the oldest first: an answer may still come. */
-    private final Map<Long, Probe> judged = new LinkedHashMap<>();
+    /** The probes that may still get an ack, oldest first: those that failed, and those acked only over UDP so far. */
+    private final Map<Long, Probe> finished = new LinkedHashMap<>();
 
-    private long nextTurn;
-    /** Is looked at whenever it is a member's turn. */
-    private long nextStrangersTurn;
+    private long nextProbeAt;
+    /** When to probe the next unknown member. Checked whenever a member's probe is due. */
+    private long nextUnknownProbeAt;
 
     Prober(
             NodeTable nodes,
@@ -71,11 +73,11 @@ final class Prober {
         this.outbox = outbox;
         this.sequence = sequence;
         this.pairs = new PairSchedule(nodes, profiles);
-        this.nextTurn = now + random.nextLong(profiles.own().probeInterval().toNanos());
+        this.nextProbeAt = now + random.nextLong(profiles.own().probeInterval().toNanos());
     }
 
     long wakeAt() {
-        long at = areFew() ? nextDue() : nextTurn;
+        long at = isSmallGroup() ? nextDue() : nextProbeAt;
         if (probes.isEmpty()) {
             return at;
         }
@@ -91,89 +93,89 @@ final class Prober {
                 advance(probe, now);
             }
         }
-        forgetOld(now);
-        if (areFew()) {
+        expireFinished(now);
+        if (isSmallGroup()) {
             pairs.update(interval());
             if (now >= nextDue()) {
-                askDue(now);
-                askStranger(now);
+                probeDueMembers(now);
+                probeUnknownMember(now);
             }
-        } else if (now >= nextTurn) {
-            nextTurn = now + interval();
-            takeTurn(now);
+        } else if (now >= nextProbeAt) {
+            nextProbeAt = now + interval();
+            probeNextMember(now);
         }
     }
 
-    private boolean areFew() {
-        return nodes.known() <= FEW;
+    private boolean isSmallGroup() {
+        return nodes.known() <= SMALL_GROUP_SIZE;
     }
 
     private long interval() {
         return awareness.scale(profiles.own().probeInterval().toNanos());
     }
 
-    private long keepGone() {
+    private long deadRetention() {
         return profiles.own().gossipToTheDeadTime().toNanos();
     }
 
-    /** When somebody is to be asked or forgotten next, among few. */
+    /** Returns when a node of a small group must next be probed or forgotten. */
     private long nextDue() {
-        long next = nodes.hasStrangers() ? nextStrangersTurn : Long.MAX_VALUE;
+        long next = nodes.hasStrangers() ? nextUnknownProbeAt : Long.MAX_VALUE;
         for (Node node : nodes.members()) {
             if (!nodes.isSelf(node)) {
-                next = Math.min(next, node.isGone() ? node.since() + keepGone() + 1 : dueAt(node));
+                next = Math.min(next, node.isGone() ? node.since() + deadRetention() + 1 : dueAt(node));
             }
         }
         return self.isLeaving() ? Long.MAX_VALUE : next;
     }
 
     private long dueAt(Node node) {
-        return isAsked(node) ? Long.MAX_VALUE : pairs.dueAt(node);
+        return isBeingProbed(node) ? Long.MAX_VALUE : pairs.dueAt(node);
     }
 
-    private void askDue(long now) {
-        nodes.forgetGone(now - keepGone());
+    private void probeDueMembers(long now) {
+        nodes.forgetGone(now - deadRetention());
         for (Node node : List.copyOf(nodes.members())) {
             if (!nodes.isSelf(node) && !node.isGone() && dueAt(node) <= now) {
-                ask(node, true, now);
+                startProbe(node, true, now);
             }
         }
     }
 
-    private void forgetOld(long now) {
-        Iterator<Probe> oldest = judged.values().iterator();
-        while (oldest.hasNext() && now - oldest.next().verdictAt() > KEEP_JUDGED) {
+    private void expireFinished(long now) {
+        Iterator<Probe> oldest = finished.values().iterator();
+        while (oldest.hasNext() && now - oldest.next().verdictAt() > LATE_ACK_WINDOW) {
             oldest.remove();
         }
     }
 
-    /** How many questions are not forgotten yet. */
+    /** Returns the number of probes that are running or still remembered. */
     int pending() {
-        return probes.size() + judged.size();
+        return probes.size() + finished.size();
     }
 
-    private void takeTurn(long now) {
+    private void probeNextMember(long now) {
         if (self.isLeaving()) {
             return;
         }
-        Node node = nodes.nextToProbe(now, keepGone(), n -> !n.isGone() && !isAsked(n));
+        Node node = nodes.nextToProbe(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
         if (node != null) {
-            ask(node, true, now);
+            startProbe(node, true, now);
         }
-        askStranger(now);
+        probeUnknownMember(now);
     }
 
-    private void askStranger(long now) {
-        if (now >= nextStrangersTurn) {
-            nextStrangersTurn = now + STRANGERS_TURN;
-            Node stranger = nodes.nextStranger(now, keepGone(), n -> !n.isGone() && !isAsked(n));
+    private void probeUnknownMember(long now) {
+        if (now >= nextUnknownProbeAt) {
+            nextUnknownProbeAt = now + UNKNOWN_MEMBER_PROBE_INTERVAL;
+            Node stranger = nodes.nextStranger(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
             if (stranger != null) {
-                ask(stranger, true, now);
+                startProbe(stranger, true, now);
             }
         }
     }
 
-    private boolean isAsked(Node node) {
+    private boolean isBeingProbed(Node node) {
         for (Probe probe : probes.values()) {
             if (probe.isRegular() && probe.node().equals(node.name())) {
                 return true;
@@ -182,7 +184,7 @@ final class Prober {
         return false;
     }
 
-    private Probe ask(Node node, boolean regular, long now) {
+    private Probe startProbe(Node node, boolean regular, long now) {
         Parameters parameters = profiles.of(node);
         long interval = parameters.probeInterval().toNanos();
         Probe probe = new Probe(
@@ -191,20 +193,20 @@ final class Prober {
                 regular,
                 now,
                 now + parameters.probeTimeout().toNanos(),
-                now + (regular ? awareness.scale(Math.max(interval, QUOTA_PERIOD)) : interval));
+                now + (regular ? awareness.scale(Math.max(interval, CPU_QUOTA_PERIOD)) : interval));
         probes.put(probe.sequence(), probe);
         if (regular) {
             node.asked(now);
         }
         Message.Ping ping = ping(probe);
         if (node.isSuspect()) {
-            // It hears what is said about it and can refute at once.
+            // Includes the suspicion, so that the node can refute it immediately.
             outbox.sendExactly(node, List.of(ping, suspect(node)));
         } else {
             outbox.send(node.endpoint(), ping);
         }
         if (regular && profiles.isOurs(node) && node.takeStreamTry()) {
-            askByStream(node, probe);
+            sendTcpPing(node, probe);
         }
         return probe;
     }
@@ -225,30 +227,31 @@ final class Prober {
         }
         if (probe.mustAskOthers(now)) {
             long answersBy = now + profiles.of(node).probeTimeout().toNanos();
-            boolean asksOthers = probe.isRegular() && !node.isStranger();
-            probe.othersAsked(asksOthers ? askOthers(node, probe) : 0, probe.isRegular() ? answersBy : now);
+            boolean pingsIndirectly = probe.isRegular() && !node.isStranger();
+            probe.othersAsked(
+                    pingsIndirectly ? sendIndirectPings(node, probe) : 0, probe.isRegular() ? answersBy : now);
             if (probe.isRegular()) {
-                askByStream(node, probe);
+                sendTcpPing(node, probe);
             }
         }
         if (probe.isDue(now)) {
             probes.remove(probe.sequence());
-            judged.put(probe.sequence(), probe);
-            judge(node, probe, now);
+            finished.put(probe.sequence(), probe);
+            handleTimeout(node, probe, now);
         }
     }
 
-    /** Returns how many of the messengers report back when they get no answer. */
-    private int askOthers(Node node, Probe probe) {
+    /** Sends the indirect pings, and returns how many of the relays support nacks. */
+    private int sendIndirectPings(Node node, Probe probe) {
         int nacks = 0;
-        List<Node> messengers = nodes.choose(
+        List<Node> relays = nodes.choose(
                 profiles.own().indirectChecks(), n -> n.isAlive() && !n.name().equals(node.name()));
-        for (Node messenger : messengers) {
-            boolean nack = messenger.versions().protocolMax() >= NACK_PROTOCOL;
+        for (Node relay : relays) {
+            boolean nack = relay.versions().protocolMax() >= NACK_PROTOCOL;
             nacks += nack ? 1 : 0;
             Endpoint target = node.endpoint();
             outbox.send(
-                    messenger.endpoint(),
+                    relay.endpoint(),
                     new Message.IndirectPing(
                             probe.sequence(),
                             Bytes.of(target.address()),
@@ -260,16 +263,16 @@ final class Prober {
         return nacks;
     }
 
-    private void askByStream(Node node, Probe probe) {
+    private void sendTcpPing(Node node, Probe probe) {
         if (!profiles.own().disableTcpPings() && node.versions().protocolMax() >= STREAM_PING_PROTOCOL) {
             probe.streamOpened();
             outbox.add(new Output.PingByStream(node.endpoint(), ping(probe), probe.verdictAt()));
         }
     }
 
-    private void judge(Node node, Probe probe, long now) {
+    private void handleTimeout(Node node, Probe probe, long now) {
         if (node.heardAt() > probe.askedAt()) {
-            // It contradicted since it was asked.
+            // The node has shown that it is alive since the probe started.
             return;
         }
         if (probe.isRegular() && !node.isStranger()) {
@@ -296,37 +299,37 @@ final class Prober {
         });
     }
 
-    /** Somebody asks this node. */
-    void askedBy(Endpoint asker, long now) {
-        if (areFew()) {
+    /** Records a ping from another node. */
+    void askedBy(Endpoint sender, long now) {
+        if (isSmallGroup()) {
             for (Node node : nodes.members()) {
-                if (node.endpoint().equals(asker)) {
+                if (node.endpoint().equals(sender)) {
                     node.hasAsked(now);
                 }
             }
         }
     }
 
-    /** An extra look at a suspect, by UDP and TCP at once. */
+    /** Rechecks a suspect over UDP and TCP at once. */
     void look(Node node, long now) {
         node.suspicion().ifPresent(suspicion -> suspicion.looked(now));
-        askByStream(node, ask(node, false, now));
+        sendTcpPing(node, startProbe(node, false, now));
     }
 
-    /** An answer to one of our questions, by UDP; true if it was one. */
+    /** Handles a UDP ack, and returns whether it belongs to a probe of this node. */
     boolean acked(long number, Endpoint from, long now) {
         Probe probe = probes.remove(number);
         if (probe == null) {
-            return provenLate(number, way(from), now);
+            return handleLateAck(number, way(from), now);
         }
         if (probe.isRegular() && !nodes.isStranger(probe.node())) {
             awareness.apply(-1);
         }
         if (probe.hasStream()) {
-            // UDP is mostly faster; that TCP works is still to be learnt.
-            judged.put(number, probe);
+            // UDP is usually faster, but the result of the TCP ping is still needed.
+            finished.put(number, probe);
         }
-        proven(probe, way(from), now);
+        recordAck(probe, way(from), now);
         return true;
     }
 
@@ -347,31 +350,34 @@ final class Prober {
         }
     }
 
-    /** UDP is lost on the way or forbidden: the node lives, but this says nothing about our own health. */
+    /** Handles a TCP ack. The node is alive, but UDP is lost or blocked, so the local health score does not improve. */
     void streamAcked(long number, long now) {
         Probe probe = probes.remove(number);
         if (probe != null) {
-            proven(probe, node -> Output.Way.STREAM, now);
+            recordAck(probe, node -> Output.Way.STREAM, now);
         } else {
-            provenLate(number, node -> Output.Way.STREAM, now);
+            handleLateAck(number, node -> Output.Way.STREAM, now);
         }
     }
 
-    /** Whether the packet came from the node itself or from a messenger. */
+    /** Returns a function that determines whether the ack came from the node itself or from a relay. */
     private static Function<Node, Output.Way> way(Endpoint from) {
         return node -> node.endpoint().address().equals(from.address()) ? Output.Way.DIRECT : Output.Way.RELAYED;
     }
 
-    private boolean provenLate(long number, Function<Node, Output.Way> way, long now) {
-        Probe probe = judged.remove(number);
+    private boolean handleLateAck(long number, Function<Node, Output.Way> way, long now) {
+        Probe probe = finished.remove(number);
         if (probe == null) {
             return false;
         }
-        proven(probe, way, now);
+        recordAck(probe, way, now);
         return true;
     }
 
-    /** The process of one of ours is gone when its port refuses what it has accepted before. An original is given its usual time. */
+    /**
+     * Handles a refused connection. If a member of this implementation accepted connections before, its process is
+     * gone. A hashicorp/memberlist member gets the usual suspicion timeout.
+     */
     void streamRefused(long number, long now) {
         Probe probe = find(number);
         Node node = probe == null ? null : nodes.find(probe.node());
@@ -383,10 +389,10 @@ final class Prober {
 
     private @Nullable Probe find(long number) {
         Probe probe = probes.get(number);
-        return probe == null ? judged.get(number) : probe;
+        return probe == null ? finished.get(number) : probe;
     }
 
-    private void proven(Probe probe, Function<Node, Output.Way> way, long now) {
+    private void recordAck(Probe probe, Function<Node, Output.Way> way, long now) {
         Node node = nodes.find(probe.node());
         if (node != null) {
             node.proven(now);

@@ -4,14 +4,14 @@ import dev.metallbj.memberlist.wire.Bytes;
 import java.util.function.Predicate;
 
 /**
- * By which parameters a member is judged. An original may be throttled and does not know our times, so it gets at least
- * memberlist's own; among our own the configured ones hold.
+ * Selects the parameters for monitoring a member. A hashicorp/memberlist member may be throttled and does not expect
+ * short timeouts, so it gets at least {@link Parameters#LAN}.
  *
- * @param own for this node's rhythm, and for members of our kind
- * @param isOurs recognises our kind by its metadata
+ * @param own the parameters for this node's timers, and for members of this implementation
+ * @param isOurs recognizes this implementation's metadata
  */
 record Profiles(Parameters own, Predicate<Bytes> isOurs) {
-    /** A stranger that says so is not believed: our kind is looked at often, and closely. */
+    /** Ignores the metadata of unknown members, because members of this implementation cost more probes. */
     boolean isOurs(Node node) {
         return !node.isStranger() && isOurs.test(node.meta());
     }

@@ -12,21 +12,21 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Exchanges of everything (push/pull): now and then with a member, and again and again with every listed node that is no live member, which
- * is how this node joins and how a partition heals.
+ * Schedules and merges push/pull syncs. It syncs periodically with a random member, and repeatedly with every listed
+ * peer that is not a live member, which is how this node joins and how a partition heals.
  */
 final class PushPullScheduler {
-    private static final long PEER_RETRY = Duration.ofMillis(500).toNanos();
+    private static final long PEER_RETRY_INTERVAL = Duration.ofMillis(500).toNanos();
 
     /**
-     * They are tried in portions: after the first answers most of the others are known. Without that, hundreds that start together would
-     * send the state of all to all.
+     * Peers are contacted in batches, because the first responses reveal most of the group. Otherwise hundreds of nodes
+     * that start together would all send their full state to each other.
      */
-    private static final int PORTION = 16;
+    private static final int MIN_BATCH_SIZE = 16;
 
-    private static final long NEXT_PORTION = Duration.ofMillis(20).toNanos();
-    /** So many portions fit into {@link #PEER_RETRY}, with room to spare. */
-    private static final int PORTIONS = 20;
+    private static final long BATCH_INTERVAL = Duration.ofMillis(20).toNanos();
+    /** This many batches fit comfortably into {@link #PEER_RETRY_INTERVAL}. */
+    private static final int MAX_BATCHES = 20;
 
     private final NodeTable nodes;
     private final OwnEntry self;
@@ -34,16 +34,16 @@ final class PushPullScheduler {
     private final Outbox outbox;
     private final Parameters parameters;
     private Map<String, InetAddress> peers = Map.of();
-    private long nextPeriodic;
+    private long nextPeriodicAt;
     private final RandomGenerator random;
-    /** Still to be tried in this round. */
+    /** The peers still to be contacted in this round. */
     private final List<String> untried = new ArrayList<>();
 
-    private long nextPeers;
-    private long nextPortion = Long.MAX_VALUE;
-    private int portion;
+    private long nextRoundAt;
+    private long nextBatchAt = Long.MAX_VALUE;
+    private int batchSize;
 
-    /** Whether the last round found all peers live, and the table has not changed since: then there are no rounds to wake up for. */
+    /** True if all peers were live in the last round and the table has not changed since, so no round is needed. */
     private boolean allLive;
 
     private long revisionOfRound;
@@ -62,84 +62,87 @@ final class PushPullScheduler {
         this.outbox = outbox;
         this.parameters = parameters;
         this.random = random;
-        // A random phase, so that a group that starts together does not exchange together.
-        this.nextPeriodic = now + random.nextLong(parameters.pushPullInterval().toNanos());
-        this.nextPeers = now;
+        // A random phase keeps the nodes of a group that starts together from syncing at the same time.
+        this.nextPeriodicAt =
+                now + random.nextLong(parameters.pushPullInterval().toNanos());
+        this.nextRoundAt = now;
     }
 
-    /** Those new on the list are tried at once. */
+    /** Sets the listed peers. New ones are contacted immediately. */
     void peersAre(Map<String, InetAddress> addresses, long now) {
         peers = addresses;
         allLive = false;
-        nextPeers = now;
+        nextRoundAt = now;
     }
 
-    /** With a member, to learn what happened while this node was stopped. */
+    /** Brings the periodic sync forward, to catch up after a pause. */
     void soon(long now) {
-        nextPeriodic = Math.min(nextPeriodic, now);
+        nextPeriodicAt = Math.min(nextPeriodicAt, now);
     }
 
-    /** After each step: rounds go on, in their rhythm, when a peer may be missing. */
+    /** Resumes the rounds on their original schedule if a peer may be missing. Called after each step. */
     void follow(long now) {
         if (allLive && nodes.revision() != revisionOfRound) {
             allLive = false;
-            nextPeers = Math.max(nextPeers, now + Math.floorMod(nextPeers - now, PEER_RETRY));
+            nextRoundAt = Math.max(nextRoundAt, now + Math.floorMod(nextRoundAt - now, PEER_RETRY_INTERVAL));
         }
     }
 
     long wakeAt() {
-        return peers.isEmpty() || allLive ? nextPeriodic : Math.min(nextPeriodic, Math.min(nextPeers, nextPortion));
+        return peers.isEmpty() || allLive
+                ? nextPeriodicAt
+                : Math.min(nextPeriodicAt, Math.min(nextRoundAt, nextBatchAt));
     }
 
     void run(long now) {
         if (self.isLeaving()) {
-            nextPeriodic = Long.MAX_VALUE;
-            nextPeers = Long.MAX_VALUE;
-            nextPortion = Long.MAX_VALUE;
+            nextPeriodicAt = Long.MAX_VALUE;
+            nextRoundAt = Long.MAX_VALUE;
+            nextBatchAt = Long.MAX_VALUE;
             return;
         }
-        if (now >= nextPeriodic) {
-            nextPeriodic = now + GroupSize.pushPullInterval(parameters.pushPullInterval(), nodes.known());
+        if (now >= nextPeriodicAt) {
+            nextPeriodicAt = now + GroupSize.pushPullInterval(parameters.pushPullInterval(), nodes.known());
             List<Node> partner = nodes.choose(1, Node::isAlive);
             (partner.isEmpty() ? nodes.chooseStranger(Node::isAlive) : partner)
                     .forEach(node -> outbox.add(new Output.Exchange(node.endpoint(), false)));
         }
-        if (!allLive && now >= nextPeers) {
-            nextPeers = now + PEER_RETRY;
+        if (!allLive && now >= nextRoundAt) {
+            nextRoundAt = now + PEER_RETRY_INTERVAL;
             startRound(now);
         }
-        if (now >= nextPortion) {
-            tryPortion(now);
+        if (now >= nextBatchAt) {
+            contactBatch(now);
         }
     }
 
     private void startRound(long now) {
         untried.clear();
         for (String name : peers.keySet()) {
-            if (isNoLiveMember(name)) {
+            if (isMissing(name)) {
                 untried.add(name);
             }
         }
         allLive = untried.isEmpty();
         revisionOfRound = nodes.revision();
-        portion = Math.max(PORTION, Math.ceilDiv(untried.size(), PORTIONS));
-        nextPortion = untried.isEmpty() ? Long.MAX_VALUE : now;
+        batchSize = Math.max(MIN_BATCH_SIZE, Math.ceilDiv(untried.size(), MAX_BATCHES));
+        nextBatchAt = untried.isEmpty() ? Long.MAX_VALUE : now;
     }
 
-    private void tryPortion(long now) {
-        for (int left = portion; left > 0 && !untried.isEmpty(); left--) {
-            String name = takeAny(untried);
+    private void contactBatch(long now) {
+        for (int left = batchSize; left > 0 && !untried.isEmpty(); left--) {
+            String name = removeRandom(untried);
             InetAddress address = peers.get(name);
-            if (address != null && isNoLiveMember(name)) {
+            if (address != null && isMissing(name)) {
                 outbox.add(new Output.Exchange(
                         new Endpoint(address, self.node().endpoint().port()), true));
             }
         }
-        nextPortion = untried.isEmpty() ? Long.MAX_VALUE : now + NEXT_PORTION;
+        nextBatchAt = untried.isEmpty() ? Long.MAX_VALUE : now + BATCH_INTERVAL;
     }
 
-    /** Any, so that those who start together do not all ask the same ones. */
-    private String takeAny(List<String> names) {
+    /** Removes a random name, so that nodes that start together do not all contact the same peers. */
+    private String removeRandom(List<String> names) {
         int last = names.size() - 1;
         int chosen = random.nextInt(names.size());
         String name = names.get(chosen);
@@ -148,21 +151,24 @@ final class PushPullScheduler {
         return name;
     }
 
-    private boolean isNoLiveMember(String name) {
+    private boolean isMissing(String name) {
         Node node = nodes.find(name);
         boolean isLive = node != null && !node.isGone();
         return !isLive && !name.equals(self.node().name());
     }
 
-    /** Merges another node's state, or refuses all of it. What is dead there is only suspect here: this node may know better. */
+    /**
+     * Merges a peer's state, or rejects all of it. A node that the peer lists as dead only becomes suspect, because
+     * this node may have newer information.
+     */
     void merge(Message.PushPull remote, Optional<Endpoint> dialled, long now) {
-        // Strangers are looked at one by one: they must not part those who belong together.
+        // Unknown members are checked individually, so that they cannot split the group.
         List<NodeState> members = new ArrayList<>(remote.nodes());
         members.removeIf(node -> nodes.isStranger(node.name()));
         adoptVersions(members, now);
-        Optional<String> refusal = VersionCheck.refusal(members, nodes.members());
-        if (refusal.isPresent()) {
-            outbox.add(new Output.ExchangeRefused(refusal.get()));
+        Optional<String> rejection = VersionCheck.refusal(members, nodes.members());
+        if (rejection.isPresent()) {
+            outbox.add(new Output.ExchangeRefused(rejection.get()));
             return;
         }
         for (NodeState node : remote.nodes()) {
@@ -190,8 +196,8 @@ final class PushPullScheduler {
     }
 
     /**
-     * A newcomer announces the versions of the first node it meets: a group of another program (serf) would refuse it otherwise. Only a
-     * node that knows nobody is a newcomer.
+     * Adopts the versions of the first node contacted, because another application's group, such as Serf's, would
+     * otherwise reject this node. Applies only while this node knows no other.
      */
     private void adoptVersions(List<NodeState> members, long now) {
         if (nodes.known() > 1 || nodes.areListed() || !parameters.adoptVersions()) {

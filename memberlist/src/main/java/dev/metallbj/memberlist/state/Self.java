@@ -4,12 +4,12 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.Versions;
 
 /**
- * What this node is when it starts.
+ * The local node's initial identity.
  *
  * @param name unique in the group
- * @param endpoint where it listens and can be reached
+ * @param endpoint where it listens and is reachable
  * @param meta at most 512 bytes
- * @param versions what it announces
+ * @param versions the protocol versions that it advertises
  */
 public record Self(String name, Endpoint endpoint, Bytes meta, Versions versions) {
     static final int MAX_META = 512;
@@ -22,9 +22,9 @@ public record Self(String name, Endpoint endpoint, Bytes meta, Versions versions
     }
 
     /**
-     * Whether a member may say so much about itself.
+     * Checks the length of a member's metadata.
      *
-     * @throws IllegalArgumentException if it may not
+     * @throws IllegalArgumentException if it is longer than 512 bytes
      */
     public static void checkMeta(Bytes meta) {
         if (meta.length() > MAX_META) {

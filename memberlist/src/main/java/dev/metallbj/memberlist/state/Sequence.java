@@ -1,12 +1,14 @@
 package dev.metallbj.memberlist.state;
 
-/** Numbers for pings: unique among those that are still waited for. */
+/** Generates ping sequence numbers, which are unique among the outstanding pings. */
 final class Sequence {
     private static final long MASK = 0xffff_ffffL;
 
     private long last;
 
-    /** @param start anything; random, so that answers to an earlier life of this node match nothing */
+    /**
+     * @param start a random value, so that acks for a previous process do not match
+     */
     Sequence(long start) {
         this.last = start & MASK;
     }

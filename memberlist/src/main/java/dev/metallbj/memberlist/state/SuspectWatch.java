@@ -6,18 +6,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at suspects of our kind again every ProbeTimeout until the suspicion ends: those that this node has seen silent itself, and those
- * from which it would take over. At 1% loss a single look would be wrong too often for times as short as {@link Parameters#FAST}.
+ * Rechecks suspects of this implementation every ProbeTimeout until the suspicion ends, if this node observed the
+ * failure or would take over from the suspect. At 1% loss, a single probe would be wrong too often for the short
+ * timeouts of {@link Parameters#FAST}.
  */
 final class SuspectWatch {
-    /** About so many of those who only heard of a suspicion look at the suspect in each ProbeTimeout. */
-    private static final int LOOKERS = 25;
+    /** About this many members with a second-hand suspicion recheck the suspect per ProbeTimeout. */
+    private static final int SECOND_HAND_CHECKERS = 25;
 
     private final NodeTable nodes;
     private final OwnEntry self;
     private final Profiles profiles;
     private final Prober prober;
-    private final Map<String, Long> nextLooks = new HashMap<>();
+    private final Map<String, Long> nextRechecks = new HashMap<>();
     private Set<String> successions = Set.of();
 
     SuspectWatch(NodeTable nodes, OwnEntry self, Profiles profiles, Prober prober) {
@@ -32,48 +33,49 @@ final class SuspectWatch {
     }
 
     int pending() {
-        return nextLooks.size();
+        return nextRechecks.size();
     }
 
     long wakeAt() {
         long at = Long.MAX_VALUE;
-        if (nextLooks.isEmpty()) {
+        if (nextRechecks.isEmpty()) {
             return at;
         }
-        for (long look : nextLooks.values()) {
-            at = Math.min(at, look);
+        for (long recheckAt : nextRechecks.values()) {
+            at = Math.min(at, recheckAt);
         }
         return at;
     }
 
-    /** Level, not edge: who is to be looked at follows from the state alone. To be called after every step. */
+    /** Starts the rechecks that are due. Level-triggered; call it after every step. */
     void run(long now) {
-        if (!nextLooks.isEmpty()) {
-            nextLooks.keySet().removeIf(name -> !isWatched(nodes.find(name)));
+        if (!nextRechecks.isEmpty()) {
+            nextRechecks.keySet().removeIf(name -> !isWatched(nodes.find(name)));
         }
         for (Node node : nodes.suspects()) {
-            if (isWatched(node) && now >= nextLooks.getOrDefault(node.name(), now)) {
-                nextLooks.put(node.name(), now + untilNextLook(node));
+            if (isWatched(node) && now >= nextRechecks.getOrDefault(node.name(), now)) {
+                nextRechecks.put(node.name(), now + recheckInterval(node));
                 prober.look(node, now);
             }
         }
     }
 
     /**
-     * Those who only heard of it look less often in large groups: all of them together would keep a slow member from its work. What they
-     * see is enough to contradict a wrong verdict, and the right one comes from those who saw the silence.
+     * Returns the recheck interval. In large groups it is longer for second-hand suspicions, because all members
+     * together would overload a slow one. That is still enough to doubt a false death, and the first-hand observers
+     * report a real one.
      */
-    private long untilNextLook(Node node) {
+    private long recheckInterval(Node node) {
         long timeout = profiles.of(node).probeTimeout().toNanos();
         boolean isFirstHand = node.suspicion().map(Suspicion::isFirstHand).orElse(false);
-        return isFirstHand ? timeout : timeout * Math.ceilDiv(nodes.known(), LOOKERS);
+        return isFirstHand ? timeout : timeout * Math.ceilDiv(nodes.known(), SECOND_HAND_CHECKERS);
     }
 
     private boolean isWatched(@Nullable Node node) {
         if (node == null || self.isLeaving()) {
             return false;
         }
-        // First what costs least: many may be suspects by hearsay.
+        // The cheap check comes first, because there may be many second-hand suspects.
         boolean matters = node.suspicion()
                 .map(suspicion -> suspicion.silence() != Silence.HEARSAY || successions.contains(node.name()))
                 .orElse(false);

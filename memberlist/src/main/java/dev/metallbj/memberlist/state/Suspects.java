@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** The nodes under suspicion, in the order in which it began: almost always none, so that a step need not look at all nodes. */
+/** Holds the suspects, oldest first, so that a step need not scan all nodes. It is almost always empty. */
 final class Suspects implements Iterable<Node> {
     private final List<Node> nodes = new ArrayList<>();
 
@@ -22,7 +22,7 @@ final class Suspects implements Iterable<Node> {
         return nodes.isEmpty();
     }
 
-    /** For loops in which suspicions end. */
+    /** Returns a copy, for loops that end suspicions. */
     List<Node> copy() {
         return List.copyOf(nodes);
     }

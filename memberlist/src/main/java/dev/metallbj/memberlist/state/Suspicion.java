@@ -14,25 +14,25 @@ final class Suspicion {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** How long this node waits before it declares a member dead whose silence it has not observed itself. */
-    private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
+    private static final long UNVERIFIED_TIMEOUT = Duration.ofSeconds(3).toNanos();
 
     /**
      * A kernel that responded during the suspicion must then be silent for this many times {@code min}. With 1, three
      * lost packets got a paused process declared dead twice in six simulated hours at 1% loss.
      */
-    private static final int KERNEL_SILENCE = 2;
+    private static final int KERNEL_SILENCE_MULTIPLIER = 2;
 
     /**
      * How many extra probes must go unanswered after the first. They normally fit within {@code min}; a process that is
      * paused repeatedly sends one each time it runs.
      */
-    private static final int LOOKS = 3;
+    private static final int RECHECKS = 3;
 
     /** The same number if the suspect's kernel has responded, or if no probe of this node had failed. */
-    private static final int UNEXPECTED_LOOKS = 6;
+    private static final int CAUTIOUS_RECHECKS = 6;
 
-    private final int wanted;
-    private final long lookEvery;
+    private final int expectedConfirmations;
+    private final long recheckInterval;
     private final long min;
     private final long max;
     private final long startedAt;
@@ -42,21 +42,28 @@ final class Suspicion {
     private long kernelSeenAt = Node.NEVER;
 
     private boolean firstHand;
-    private int looks;
-    private long enoughLooksAt;
+    private int rechecks;
+    private long rechecksDoneAt;
     private long postponed;
 
     /**
-     * @param accuser the first who suspects; never counts as a confirmation
-     * @param wanted how many confirmations shrink the time to {@code min}; below 1 it is {@code min} from the start
-     * @param lookEvery nanoseconds between looks at it; 0 if none are made
-     * @param min nanoseconds
-     * @param max nanoseconds
-     * @param silence what this node itself has seen
+     * Starts a suspicion. Times are in nanoseconds.
+     *
+     * @param accuser the first node to suspect the member, which never counts as a confirmation
+     * @param expectedConfirmations how many confirmations reduce the timeout to {@code min}; below 1, it starts at {@code min}
+     * @param recheckInterval the interval between rechecks; 0 if there are none
+     * @param silence this node's own evidence
      */
-    Suspicion(String accuser, int wanted, long lookEvery, long min, long max, long startedAt, Silence silence) {
-        this.lookEvery = lookEvery;
-        this.wanted = wanted;
+    Suspicion(
+            String accuser,
+            int expectedConfirmations,
+            long recheckInterval,
+            long min,
+            long max,
+            long startedAt,
+            Silence silence) {
+        this.recheckInterval = recheckInterval;
+        this.expectedConfirmations = expectedConfirmations;
         this.min = min;
         this.max = max;
         this.startedAt = startedAt;
@@ -65,25 +72,25 @@ final class Suspicion {
     }
 
     /**
-     * For a group of so many known nodes, by the formulas of the protocol.
+     * Starts a suspicion with the protocol's timeouts for a group of the given size.
      *
-     * @param isWatched whether {@link SuspectWatch} looks at nodes of its kind
+     * @param isWatched whether {@link SuspectWatch} rechecks members of the suspect's implementation
      */
     static Suspicion of(
             String accuser, Parameters parameters, boolean isWatched, int nodes, long now, Silence silence) {
-        int wanted = parameters.suspicionMult() - 2;
-        if (nodes - 2 < wanted) {
-            wanted = 0;
+        int expectedConfirmations = parameters.suspicionMult() - 2;
+        if (nodes - 2 < expectedConfirmations) {
+            expectedConfirmations = 0;
         }
         long min = GroupSize.suspicionTimeout(parameters.suspicionMult(), nodes, parameters.probeInterval());
-        long lookEvery = isWatched ? parameters.probeTimeout().toNanos() : 0;
+        long recheckInterval = isWatched ? parameters.probeTimeout().toNanos() : 0;
         long max = parameters.suspicionMaxTimeoutMult() * min;
-        return new Suspicion(accuser, wanted, lookEvery, min, max, now, silence);
+        return new Suspicion(accuser, expectedConfirmations, recheckInterval, min, max, now, silence);
     }
 
     /** Records another node's suspicion. Returns whether it is a new confirmation that was still needed. */
     boolean confirm(String accuser) {
-        if (confirmations() >= wanted || from.contains(accuser)) {
+        if (confirmations() >= expectedConfirmations || from.contains(accuser)) {
             return false;
         }
         from.add(accuser);
@@ -95,7 +102,7 @@ final class Suspicion {
     }
 
     int wanted() {
-        return wanted;
+        return expectedConfirmations;
     }
 
     List<String> from() {
@@ -106,15 +113,15 @@ final class Suspicion {
         return min;
     }
 
-    /** The time to refute by the protocol's formula, in nanoseconds from the start; in whole milliseconds once it has shrunk. */
+    /** Returns Lifeguard's timeout in nanoseconds, rounded down to a millisecond once there are confirmations. */
     long timeout() {
-        if (wanted < 1) {
+        if (expectedConfirmations < 1) {
             return min;
         }
         if (confirmations() == 0) {
             return max;
         }
-        double part = Math.log(confirmations() + 1.0) / Math.log(wanted + 1.0);
+        double part = Math.log(confirmations() + 1.0) / Math.log(expectedConfirmations + 1.0);
         double seconds = (max - part * (max - min)) / NANOS_PER_SECOND;
         return Math.max(min, (long) Math.floor(MILLIS_PER_SECOND * seconds) * NANOS_PER_MILLI);
     }
@@ -124,7 +131,7 @@ final class Suspicion {
         silence = seen;
         if (seen == Silence.PAUSED) {
             kernelSeenAt = now;
-            looks = 0;
+            rechecks = 0;
         }
     }
 
@@ -139,18 +146,18 @@ final class Suspicion {
 
     /** Records an extra probe of the suspect. */
     void looked(long now) {
-        if (++looks <= looksNeeded()) {
-            enoughLooksAt = now + lookEvery;
+        if (++rechecks <= requiredRechecks()) {
+            rechecksDoneAt = now + recheckInterval;
         }
     }
 
     /** Records that the suspect acked a probe. */
     void answered() {
-        looks = 0;
+        rechecks = 0;
     }
 
-    private int looksNeeded() {
-        return firstHand && kernelSeenAt == Node.NEVER ? LOOKS : UNEXPECTED_LOOKS;
+    private int requiredRechecks() {
+        return firstHand && kernelSeenAt == Node.NEVER ? RECHECKS : CAUTIOUS_RECHECKS;
     }
 
     Silence silence() {
@@ -163,23 +170,24 @@ final class Suspicion {
     }
 
     /**
-     * When the suspect is declared dead. By the formula if this node looked often enough and saw nothing but silence; not before a kernel
-     * that had answered was silent for a while too; and after {@link #PATIENCE} for a process that stays paused, or when all is hearsay.
-     * Stops of this node count only where it makes no looks of its own: what has arrived meanwhile is handled before any timer.
+     * Returns when the suspect is declared dead. The normal timeout applies once enough rechecks have failed, and a
+     * kernel that responded earlier has also been silent for a while. A paused process or a second-hand suspicion gets
+     * at least {@link #UNVERIFIED_TIMEOUT}. Local pauses extend the normal timeout only if there are no rechecks, because waiting
+     * input is handled before any timer.
      *
-     * @param provenAt when it answered last; an answer during the suspicion gives it {@code min} from then on
+     * @param provenAt when the suspect last acked; it has at least {@code min} from then
      */
     long deadline(long provenAt) {
-        long patient = startedAt + Math.max(timeout(), PATIENCE) + postponed;
-        long byFormula = silence == Silence.HEARSAY ? patient : Math.min(patient, quickDeadline());
+        long slowDeadline = startedAt + Math.max(timeout(), UNVERIFIED_TIMEOUT) + postponed;
+        long byFormula = silence == Silence.HEARSAY ? slowDeadline : Math.min(slowDeadline, quickDeadline());
         return Math.max(byFormula, provenAt + min);
     }
 
     private long quickDeadline() {
-        long quick = Math.max(startedAt + timeout(), kernelSeenAt + KERNEL_SILENCE * min);
-        if (lookEvery == 0) {
+        long quick = Math.max(startedAt + timeout(), kernelSeenAt + KERNEL_SILENCE_MULTIPLIER * min);
+        if (recheckInterval == 0) {
             return quick + postponed;
         }
-        return looks < looksNeeded() ? Long.MAX_VALUE : Math.max(quick, enoughLooksAt);
+        return rechecks < requiredRechecks() ? Long.MAX_VALUE : Math.max(quick, rechecksDoneAt);
     }
 }

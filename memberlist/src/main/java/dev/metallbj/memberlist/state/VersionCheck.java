@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether two groups understand each other: what every node speaks, here and there, must lie in the range that all live nodes understand.
+ * Checks that two groups are compatible: every node's current version must be in the range that all alive nodes
+ * support.
  *
- * <p>As in the originals a dead node is asked too, so that one dead leftover with other versions refuses the whole exchange.
+ * <p>As in hashicorp/memberlist, dead nodes are also checked, so one dead node with other versions causes the whole
+ * push/pull sync to be rejected.
  */
 final class VersionCheck {
     private static final int MAX_VERSION = 255;
@@ -19,19 +21,19 @@ final class VersionCheck {
 
     private VersionCheck() {}
 
-    /** Whether two nodes understand each other, without regard to any others. */
+    /** Returns whether two nodes are compatible with each other. */
     static boolean fit(Versions one, Versions other) {
         VersionCheck check = new VersionCheck();
         check.restrict(one);
         check.restrict(other);
-        return check.isUnderstood(one) && check.isUnderstood(other);
+        return check.isSupported(one) && check.isSupported(other);
     }
 
-    /** Why the exchange is refused, in the words that users of the original know; empty when it is not. */
+    /** Returns the reason for rejecting the sync, in hashicorp/memberlist's words, or empty if it is accepted. */
     static Optional<String> refusal(List<NodeState> remote, List<Node> local) {
         VersionCheck check = new VersionCheck();
         for (NodeState node : remote) {
-            // Versions that were not sent restrict nobody.
+            // Absent versions do not restrict the range.
             if (node.status() == MemberStatus.ALIVE && !node.versions().equals(Versions.NONE)) {
                 check.restrict(node.versions());
             }
@@ -49,7 +51,7 @@ final class VersionCheck {
         delegate.restrict(versions.delegateMin(), versions.delegateMax());
     }
 
-    private boolean isUnderstood(Versions versions) {
+    private boolean isSupported(Versions versions) {
         return protocol.contains(versions.protocolCurrent()) && delegate.contains(versions.delegateCurrent());
     }
 
@@ -81,7 +83,7 @@ final class VersionCheck {
         return Optional.empty();
     }
 
-    /** The versions that everybody understands. Empty when the lowest is above the highest. */
+    /** The versions that all nodes support. Empty if the lowest is above the highest. */
     private static final class Range {
         private int lowest;
         private int highest = MAX_VERSION;

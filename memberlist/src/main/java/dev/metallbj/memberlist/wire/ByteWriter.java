@@ -2,23 +2,23 @@ package dev.metallbj.memberlist.wire;
 
 import java.util.Arrays;
 
-/** A buffer that grows up to a bound. Numbers are big endian. */
+/** A byte buffer that grows up to a limit. Numbers are big-endian. */
 final class ByteWriter {
-    private static final int INITIAL = 256;
+    private static final int INITIAL_CAPACITY = 256;
 
     private final int limit;
     private byte[] buffer;
     private int length;
 
-    /** For output of our own, whose size is known to be sane. */
+    /** Creates an unlimited buffer, for output of a trusted size. */
     ByteWriter() {
         this(Integer.MAX_VALUE - 8);
     }
 
-    /** @param limit in bytes; {@link #hasRoomFor} says what still fits */
+    /** Creates a buffer of at most {@code limit} bytes; see {@link #hasRoomFor}. */
     ByteWriter(int limit) {
         this.limit = limit;
-        this.buffer = new byte[Math.min(INITIAL, limit)];
+        this.buffer = new byte[Math.min(INITIAL_CAPACITY, limit)];
     }
 
     int length() {
@@ -29,7 +29,7 @@ final class ByteWriter {
         return count <= limit - length;
     }
 
-    /** The bytes written so far, valid up to {@link #length()} and until the next write. */
+    /** Returns the backing array, which is valid up to {@link #length()} and until the next write. */
     byte[] array() {
         return buffer;
     }
@@ -70,7 +70,7 @@ final class ByteWriter {
         return this;
     }
 
-    /** Makes room and moves the end forward; the caller fills the bytes through {@link #array()}. */
+    /** Appends {@code count} bytes for the caller to fill through {@link #array()}, and returns their offset. */
     int extend(int count) {
         reserve(count);
         int start = length;

@@ -6,25 +6,25 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** An immutable string of bytes with value equality, for the parts of messages that are neither numbers nor text. */
+/** An immutable byte string with value equality, for the binary fields of messages. */
 public final class Bytes {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] content;
-    /** 0 until it is asked for: members' metadata is looked up again and again. Threads that race find the same. */
+    /** Cached because metadata is looked up often; 0 until it is computed. Racing threads compute the same value. */
     private int hash;
 
     private Bytes(byte[] content) {
         this.content = content;
     }
 
-    /** A copy of {@code source}. */
+    /** Copies the array. */
     public static Bytes of(byte[] source) {
         return of(source, 0, source.length);
     }
 
     /**
-     * A copy of a part of {@code source}.
+     * Copies a range of the array.
      *
      * @throws IndexOutOfBoundsException if the range is not inside it
      */
@@ -32,12 +32,12 @@ public final class Bytes {
         return length == 0 ? EMPTY : new Bytes(Arrays.copyOfRange(source, offset, offset + length));
     }
 
-    /** Takes the array over without a copy; the caller must not keep it. */
+    /** Wraps the array without copying it. The caller must not use it afterwards. */
     static Bytes owning(byte[] content) {
         return content.length == 0 ? EMPTY : new Bytes(content);
     }
 
-    /** The bytes of an address as they are sent: 4 for IPv4, 16 for IPv6. */
+    /** Returns the wire form of an address: 4 bytes for IPv4, 16 for IPv6. */
     public static Bytes of(InetAddress address) {
         return new Bytes(address.getAddress());
     }
@@ -51,15 +51,15 @@ public final class Bytes {
     }
 
     /**
-     * One byte, signed as all of Java's.
+     * Returns one signed byte.
      *
-     * @throws IndexOutOfBoundsException if there is no such byte
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public byte at(int index) {
         return content[index];
     }
 
-    /** A copy. */
+    /** Returns a copy of the bytes. */
     public byte[] toArray() {
         return content.clone();
     }
@@ -68,11 +68,11 @@ public final class Bytes {
         System.arraycopy(content, 0, target, offset, content.length);
     }
 
-    /** The address with these bytes, or empty when there are not 4 or 16 of them. */
+    /** Returns the bytes as an address, or empty if the length is not 4 or 16. */
     public Optional<InetAddress> toAddress() {
         try {
             return Optional.of(InetAddress.getByAddress(content));
-        } catch (UnknownHostException neither) {
+        } catch (UnknownHostException e) {
             return Optional.empty();
         }
     }
@@ -90,7 +90,7 @@ public final class Bytes {
         return hash;
     }
 
-    /** In hex. */
+    /** Formats the bytes in hexadecimal. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(content);

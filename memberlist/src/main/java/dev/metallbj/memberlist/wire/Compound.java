@@ -2,12 +2,12 @@ package dev.metallbj.memberlist.wire;
 
 import java.util.List;
 
-/** The compound envelope: {@code 7, count, count × length, parts}; several messages in one packet. */
+/** Writes the compound envelope, which holds several messages: {@code 7, count, count × length, parts}. */
 final class Compound {
     static final int MAX_PARTS = 255;
-    /** Bytes of the envelope itself. */
+    /** The bytes for the type and the count. */
     static final int OVERHEAD = 2;
-    /** Bytes for the length of each part. */
+    /** The bytes for the length of each part. */
     static final int PART_OVERHEAD = 2;
 
     private Compound() {}

@@ -2,17 +2,19 @@ package dev.metallbj.memberlist.wire;
 
 import dev.metallbj.memberlist.wire.MsgpackReader.Fields;
 
-/** The compress envelope: {@code 9, {Algo: 0, Buf: LZW}}. Holds the tables of LZW, so it belongs to one thread. */
+/** Reads and writes the compression envelope: {@code 9, {Algo: 0, Buf: LZW}}. Not thread-safe. */
 final class Compression {
     private static final int LZW = 0;
 
     private final LzwEncoder encoder = new LzwEncoder();
     private final LzwDecoder decoder = new LzwDecoder();
 
-    /** Where the compressed bytes are in their buffer. */
+    /** The range of the compressed bytes in their buffer. */
     record Frame(int from, int to) {}
 
-    /** @param plain not empty: an envelope around nothing crashes the originals */
+    /**
+     * @param plain must not be empty, because an empty envelope crashes hashicorp/memberlist
+     */
     byte[] wrap(byte[] plain) {
         if (plain.length == 0) {
             throw new IllegalArgumentException("nothing to compress");
@@ -25,7 +27,7 @@ final class Compression {
         return out.bytes(compressed.array(), 0, compressed.length()).toArray();
     }
 
-    /** The envelope if it saves something, else {@code plain} itself. */
+    /** Returns the envelope if it is smaller, and otherwise {@code plain}. */
     byte[] wrapIfSmaller(byte[] plain) {
         byte[] wrapped = wrap(plain);
         return wrapped.length < plain.length ? wrapped : plain;
@@ -51,7 +53,7 @@ final class Compression {
         return new Frame(from, to);
     }
 
-    /** @param sink bounds how much may come out */
+    /** Decompresses the frame, up to the limit of {@code sink}. */
     void unwrap(byte[] buffer, Frame frame, ByteWriter sink) throws Malformed {
         decoder.decompress(buffer, frame.from(), frame.to(), sink);
     }

@@ -2,9 +2,9 @@ package dev.metallbj.memberlist.wire;
 
 import java.util.zip.CRC32;
 
-/** The hasCrc envelope: {@code 12, CRC-32 (IEEE) of the rest, the rest}. */
+/** Writes the checksum envelope: {@code 12, CRC-32 (IEEE) of the content, content}. */
 final class Crc {
-    /** Bytes of the envelope itself. */
+    /** The bytes for the type and the checksum. */
     static final int OVERHEAD = 5;
 
     private Crc() {}

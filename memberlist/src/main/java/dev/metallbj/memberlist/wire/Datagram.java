@@ -3,10 +3,11 @@ package dev.metallbj.memberlist.wire;
 import java.util.List;
 
 /**
- * What one UDP packet contained. A bad part of a compound is dropped alone, so there can be both.
+ * The decoded content of one UDP packet. A bad part of a compound is dropped alone, so a packet can have both messages
+ * and drops.
  *
- * @param messages in their order in the packet
- * @param drops why parts, or the whole packet, were dropped
+ * @param messages in packet order
+ * @param drops the reasons for dropping parts or the whole packet
  */
 public record Datagram(List<Message> messages, List<DropReason> drops) {
     public Datagram {

@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads UDP packets: takes off encryption, checksum, compression and compound, in any order that the originals accept, and decodes the
- * messages inside. For one thread.
+ * Decodes UDP packets. It removes the encryption, checksum, compression and compound envelopes, in any order that
+ * hashicorp/memberlist accepts. Not thread-safe.
  */
 public final class DatagramDecoder {
     private static final byte[] NO_ADDITIONAL_DATA = {};
@@ -15,14 +15,14 @@ public final class DatagramDecoder {
     private final Limits limits;
     private final Compression compression = new Compression();
     private final @Nullable PacketCipher cipher;
-    private final boolean plainIsRefused;
+    private final boolean requiresEncryption;
 
     private final List<Message> messages = new ArrayList<>();
     private final List<DropReason> drops = new ArrayList<>();
-    /** Bytes that may still come out of compressed parts of this packet. */
+    /** The bytes that this packet may still decompress to. */
     private int decompressionBudget;
 
-    /** With {@link Limits#DATAGRAM}. */
+    /** Creates a decoder with {@link Limits#DATAGRAM}. */
     public DatagramDecoder(Encryption encryption) {
         this(encryption, Limits.DATAGRAM);
     }
@@ -30,13 +30,13 @@ public final class DatagramDecoder {
     public DatagramDecoder(Encryption encryption, Limits limits) {
         this.limits = limits;
         this.cipher = encryption.key().map(PacketCipher::new).orElse(null);
-        this.plainIsRefused = encryption.verifyIncoming();
+        this.requiresEncryption = encryption.verifyIncoming();
     }
 
     /**
-     * Reads one packet; never throws for what is in it.
+     * Decodes one packet. Invalid content never causes an exception.
      *
-     * @param packet not kept
+     * @param packet not retained
      * @throws IndexOutOfBoundsException if the range is not inside {@code packet}
      */
     public Datagram decode(byte[] packet, int offset, int length) {
@@ -45,32 +45,32 @@ public final class DatagramDecoder {
         drops.clear();
         decompressionBudget = limits.maxDecompressed();
         try {
-            decrypted(packet, offset, offset + length);
+            decrypt(packet, offset, offset + length);
         } catch (Malformed e) {
             drops.add(e.reason());
         }
         return new Datagram(messages, drops);
     }
 
-    private void decrypted(byte[] buffer, int from, int to) throws Malformed {
+    private void decrypt(byte[] buffer, int from, int to) throws Malformed {
         if (cipher == null) {
-            checked(buffer, from, to);
+            verifyChecksum(buffer, from, to);
             return;
         }
         byte[] plain;
         try {
             plain = cipher.open(buffer, from, to, NO_ADDITIONAL_DATA);
         } catch (Malformed e) {
-            if (plainIsRefused) {
+            if (requiresEncryption) {
                 throw e;
             }
-            checked(buffer, from, to);
+            verifyChecksum(buffer, from, to);
             return;
         }
-        checked(plain, 0, plain.length);
+        verifyChecksum(plain, 0, plain.length);
     }
 
-    private void checked(byte[] buffer, int from, int to) throws Malformed {
+    private void verifyChecksum(byte[] buffer, int from, int to) throws Malformed {
         if (from >= to) {
             throw new Malformed(DropReason.EMPTY);
         }
@@ -79,7 +79,7 @@ public final class DatagramDecoder {
             throw new Malformed(DropReason.LABELLED);
         }
         if (type != MessageType.HAS_CRC) {
-            part(buffer, from, to, 0);
+            decodePart(buffer, from, to, 0);
             return;
         }
         int content = from + Crc.OVERHEAD;
@@ -90,18 +90,18 @@ public final class DatagramDecoder {
         if (sent != Crc.of(buffer, content, to)) {
             throw new Malformed(DropReason.WRONG_CRC);
         }
-        part(buffer, content, to, 0);
+        decodePart(buffer, content, to, 0);
     }
 
-    private void part(byte[] buffer, int from, int to, int depth) throws Malformed {
+    private void decodePart(byte[] buffer, int from, int to, int depth) throws Malformed {
         if (from >= to) {
             throw new Malformed(DropReason.EMPTY);
         }
         int type = buffer[from] & 0xff;
         MsgpackReader in = new MsgpackReader(buffer, from + 1, to);
         switch (type) {
-            case MessageType.COMPOUND -> compound(buffer, from + 1, to, deeper(depth));
-            case MessageType.COMPRESS -> compressed(buffer, Compression.frame(in), deeper(depth));
+            case MessageType.COMPOUND -> decodeCompound(buffer, from + 1, to, nextDepth(depth));
+            case MessageType.COMPRESS -> decompress(buffer, Compression.frame(in), nextDepth(depth));
             case MessageType.PING -> messages.add(MessageDecoder.ping(in));
             case MessageType.INDIRECT_PING -> messages.add(MessageDecoder.indirectPing(in));
             case MessageType.ACK -> messages.add(MessageDecoder.ack(in));
@@ -114,25 +114,25 @@ public final class DatagramDecoder {
         }
     }
 
-    private int deeper(int depth) throws Malformed {
+    private int nextDepth(int depth) throws Malformed {
         if (depth >= limits.maxDepth()) {
             throw new Malformed(DropReason.TOO_DEEP);
         }
         return depth + 1;
     }
 
-    private void compressed(byte[] buffer, Compression.Frame frame, int depth) throws Malformed {
+    private void decompress(byte[] buffer, Compression.Frame frame, int depth) throws Malformed {
         ByteWriter plain = new ByteWriter(decompressionBudget);
         try {
             compression.unwrap(buffer, frame, plain);
         } finally {
             decompressionBudget -= plain.length();
         }
-        part(plain.array(), 0, plain.length(), depth);
+        decodePart(plain.array(), 0, plain.length(), depth);
     }
 
-    /** The complete parts of a compound that was cut off still count. */
-    private void compound(byte[] buffer, int from, int to, int depth) throws Malformed {
+    /** Decodes a compound. If it is truncated, its complete parts are still delivered. */
+    private void decodeCompound(byte[] buffer, int from, int to, int depth) throws Malformed {
         if (from >= to) {
             throw new Malformed(DropReason.TRUNCATED);
         }
@@ -148,7 +148,7 @@ public final class DatagramDecoder {
                 throw new Malformed(DropReason.TRUNCATED);
             }
             try {
-                part(buffer, start, end, depth);
+                decodePart(buffer, start, end, depth);
             } catch (Malformed e) {
                 drops.add(e.reason());
             }

@@ -3,18 +3,20 @@ package dev.metallbj.memberlist.wire;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes UDP packets of encoded messages. For one thread. */
+/** Builds UDP packets from encoded messages. Not thread-safe. */
 public final class DatagramEncoder {
     private static final byte[] NO_ADDITIONAL_DATA = {};
 
-    /** Compression never pays for a ping, and there are several a second for each member. */
-    private static final int SMALL = 200;
+    /** Packets up to this size are not compressed. Most are pings, which never shrink. */
+    private static final int COMPRESSION_THRESHOLD = 200;
 
     private final @Nullable PacketCipher cipher;
     private final boolean compress;
     private final Compression compression = new Compression();
 
-    /** @param compress whether packets are compressed where that makes them notably smaller (EnableCompression) */
+    /**
+     * @param compress whether to compress larger packets if that makes them smaller (EnableCompression)
+     */
     public DatagramEncoder(Encryption encryption, boolean compress) {
         this.cipher = encryption.verifyOutgoing()
                 ? encryption.key().map(PacketCipher::new).orElse(null)
@@ -22,30 +24,30 @@ public final class DatagramEncoder {
         this.compress = compress;
     }
 
-    /** Bytes that all envelopes of one packet take at most, without {@link #partOverhead()}. */
+    /** Returns the maximum size of a packet's envelopes in bytes, excluding {@link #partOverhead()}. */
     public int overhead() {
         return Compound.OVERHEAD + Crc.OVERHEAD + (cipher == null ? 0 : PacketCipher.OVERHEAD);
     }
 
-    /** Bytes that each message takes besides its own. */
+    /** Returns the extra bytes per message. */
     public static int partOverhead() {
         return Compound.PART_OVERHEAD;
     }
 
     /**
-     * One packet.
+     * Builds one packet.
      *
-     * @param parts encoded messages, 1 to 255
-     * @param crc whether to add a checksum: for gossip to receivers whose highest protocol is 5 or more
-     * @param nonce 12 bytes, never used before; not looked at when the group does not encrypt
-     * @throws IllegalArgumentException for no or too many parts
+     * @param parts 1 to 255 encoded messages
+     * @param crc whether to add a checksum, which requires a receiver that supports protocol version 5
+     * @param nonce 12 bytes that were never used before; ignored without encryption
+     * @throws IllegalArgumentException if there are no parts or too many
      */
     public byte[] encode(List<byte[]> parts, boolean crc, byte[] nonce) {
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("a packet needs a message");
         }
         byte[] packet = parts.size() == 1 ? parts.getFirst() : Compound.wrap(parts);
-        if (compress && packet.length > SMALL) {
+        if (compress && packet.length > COMPRESSION_THRESHOLD) {
             packet = compression.wrapIfSmaller(packet);
         }
         if (crc) {

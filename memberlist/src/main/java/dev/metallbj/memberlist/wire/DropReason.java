@@ -1,41 +1,41 @@
 package dev.metallbj.memberlist.wire;
 
-/** Why bytes from the network were dropped; the agent counts by these. */
+/** The reasons why a decoder drops input. The agent counts drops by reason. */
 public enum DropReason {
-    /** Nothing where a message type must be. */
+    /** The message type is missing. */
     EMPTY,
-    /** The bytes end inside a value, or a length promises more than there is. */
+    /** The input ends inside a value, or a length exceeds the remaining bytes. */
     TRUNCATED,
-    /** No message type of this protocol, or none of this transport (push/pull over UDP, gossip over TCP). */
+    /** The message type is unknown, or invalid for the transport (push/pull over UDP, gossip over TCP). */
     UNKNOWN_TYPE,
-    /** The packet carries a label; labels separate groups in newer memberlists and are not used here. */
+    /** The packet has a label. Newer versions of hashicorp/memberlist use labels to separate groups. */
     LABELLED,
     /** The checksum of the packet is wrong. */
     WRONG_CRC,
-    /** A compression algorithm other than LZW. */
+    /** The compression algorithm is not LZW. */
     UNKNOWN_COMPRESSION,
-    /** The LZW codes make no sense or end too early. */
+    /** The LZW codes are invalid or end too early. */
     BAD_COMPRESSION,
-    /** More bytes, nodes or user state than the bounds in {@link Limits}. */
+    /** The bytes, nodes or user state exceed the {@link Limits}. */
     TOO_LARGE,
-    /** More envelopes inside each other than {@link Limits#maxDepth()}. */
+    /** The envelopes are nested deeper than {@link Limits#maxDepth()}. */
     TOO_DEEP,
-    /** A msgpack value of another type than its field, a map key that is no text, or a byte that starts no value. */
+    /** A msgpack value or map key has the wrong type, or its first byte is invalid. */
     WRONG_TYPE,
-    /** A number that its field cannot hold, or a state that does not exist. */
+    /** A number is too large for its field, or a node state is invalid. */
     OUT_OF_RANGE,
-    /** A name that is not UTF-8. Two such names could become one and the same text. */
+    /** A name is not valid UTF-8. Two different invalid names could decode to the same string. */
     NOT_TEXT,
-    /** Protocol versions of 1 to 5 bytes; they crash the originals. */
+    /** The protocol versions have 1 to 5 bytes, which crashes hashicorp/memberlist. */
     BAD_VERSIONS,
-    /** A key is set and the packet is not encrypted, or in an unknown way. */
+    /** A key is set, but the packet is unencrypted or has an unknown encryption version. */
     NOT_ENCRYPTED,
-    /** Shorter than an encrypted empty message. */
+    /** The packet is shorter than an encrypted empty message. */
     TOO_SHORT_TO_DECRYPT,
-    /** Encrypted with another key, or changed on the way. */
+    /** The packet was encrypted with a different key, or modified in transit. */
     WRONG_KEY,
-    /** The padding of encryption version 0 is damaged. */
+    /** The padding of encryption version 0 is invalid. */
     BAD_PADDING,
-    /** Encrypted although no key is set here. Seen on TCP only: UDP has no mark for encryption. */
+    /** The stream is encrypted, but no key is set. UDP packets have no marker for encryption. */
     ENCRYPTED
 }

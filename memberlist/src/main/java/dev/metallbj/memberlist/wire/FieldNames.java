@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The names of a message's fields, in the order in which the originals declare them. The order matters: a message may come as an array
- * instead of a map, and then the position stands for the name.
+ * Lists a message's field names in hashicorp/memberlist's declaration order. The order matters because a message may be
+ * encoded as an array instead of a map.
  */
 final class FieldNames {
     static final FieldNames PING = of("SeqNo", "Node", "SourceAddr", "SourcePort", "SourceNode");
@@ -38,7 +38,7 @@ final class FieldNames {
         return names.length;
     }
 
-    /** The position of the name at this place of {@code buffer}, or -1. Compares bytes, so that no text is made per field. */
+    /** Returns the index of the name in the given range, or -1. Compares bytes to avoid a string per field. */
     int indexOf(byte[] buffer, int offset, int length) {
         for (int i = 0; i < names.length; i++) {
             if (Arrays.equals(names[i], 0, names[i].length, buffer, offset, offset + length)) {

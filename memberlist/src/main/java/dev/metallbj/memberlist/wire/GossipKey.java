@@ -2,7 +2,7 @@ package dev.metallbj.memberlist.wire;
 
 import javax.crypto.spec.SecretKeySpec;
 
-/** The AES key of the group. Never printed. */
+/** The group's AES key. {@link #toString} does not reveal it. */
 public final class GossipKey {
     private final SecretKeySpec key;
 
@@ -11,9 +11,9 @@ public final class GossipKey {
     }
 
     /**
-     * The key with these bytes.
+     * Creates a key.
      *
-     * @throws IllegalArgumentException if there are not 16, 24 or 32 of them
+     * @throws IllegalArgumentException if the length is not 16, 24 or 32 bytes
      */
     public static GossipKey of(byte[] key) {
         if (key.length != 16 && key.length != 24 && key.length != 32) {

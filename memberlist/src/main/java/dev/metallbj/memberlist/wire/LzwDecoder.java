@@ -1,11 +1,11 @@
 package dev.metallbj.memberlist.wire;
 
 /**
- * Decompresses LZW as it is used here: least significant bit first, 8 literal bits, codes of 9 to 12 bits, 256 clears the table, 257 ends.
+ * Decompresses memberlist's variant of LZW: least significant bit first, 8 literal bits, and codes of 9 to 12 bits.
+ * Code 256 clears the table, and 257 ends the stream.
  *
- * <p>A code stands for a string: that of an earlier code plus one byte. The table therefore is two arrays, the code that a string extends
- * and the byte that it adds; strings are read off backwards. When the table is full, no string is added until it is cleared. Reusable, by
- * one thread at a time.
+ * <p>A code stands for the string of an earlier code plus one byte. The table stores that prefix and suffix, so strings
+ * are written backwards. A full table stays unchanged until it is cleared. Reusable, but not thread-safe.
  */
 final class LzwDecoder {
     static final int CLEAR = 256;
@@ -27,16 +27,16 @@ final class LzwDecoder {
     private int bitCount;
 
     private int width;
-    /** The code that the next string added to the table gets. */
+    /** The code for the next table entry. */
     private int nextCode;
 
     private int previous;
 
     /**
-     * Decompresses a complete stream; bytes after its end code are ignored.
+     * Decompresses a complete stream, ignoring any bytes after the end code.
      *
-     * @param sink takes the plain bytes, up to its bound; it has those before an error as well
-     * @throws Malformed with BAD_COMPRESSION, or TOO_LARGE if the writer is full
+     * @param sink receives the output, including the bytes before an error
+     * @throws Malformed with BAD_COMPRESSION, or with TOO_LARGE if the sink is full
      */
     void decompress(byte[] source, int from, int to, ByteWriter sink) throws Malformed {
         out = sink;
@@ -66,7 +66,7 @@ final class LzwDecoder {
             throw new Malformed(DropReason.BAD_COMPRESSION);
         }
         boolean unfinished = code == nextCode && previous != NONE;
-        // A code may be used one step before it is complete: it then ends in its own first byte.
+        // A code may be used one step before it is defined. Its string then ends with its own first byte.
         byte first = unfinished ? write(previous, 1) : write(code, 0);
         if (unfinished) {
             out.array()[out.length() - 1] = first;

@@ -1,20 +1,20 @@
 package dev.metallbj.memberlist.wire;
 
 /**
- * Compresses with LZW, bit for bit as Go's {@code compress/lzw} does: a clear code first, then the longest known string each time, and a
- * clear code whenever the 12-bit codes are used up.
+ * Compresses with LZW, bit for bit like Go's {@code compress/lzw}: a clear code first, then always the longest known
+ * string, and another clear code whenever the 12-bit codes run out.
  *
- * <p>The table maps (code, next byte) to the code of the longer string, in a hash table with open addressing. Reusable, by one
- * thread at a time.
+ * <p>An open-addressing hash table maps (code, next byte) to the code of the longer string. Reusable, but not
+ * thread-safe.
  */
 final class LzwEncoder {
     private static final int TABLE_SIZE = 1 << 14;
     private static final int LAST_CODE = (1 << LzwDecoder.MAX_WIDTH) - 1;
 
-    /** Entry: 20 bits of key, 12 bits of code. 0 is free, because no string has code 0. */
+    /** Each entry has a 20-bit key and a 12-bit code. 0 marks a free slot, because no entry has code 0. */
     private final int[] table = new int[TABLE_SIZE];
 
-    /** The slots that are taken: a packet needs some hundred of them, and to clear all would cost more than to compress it. */
+    /** The used slots. A packet needs a few hundred, and clearing the whole table would cost more than compressing. */
     private final short[] taken = new short[LAST_CODE];
 
     private int takenCount;
@@ -23,7 +23,7 @@ final class LzwEncoder {
     private int bits;
     private int bitCount;
     private int width;
-    /** The last code given away. */
+    /** The most recently assigned code. */
     private int lastCode;
 
     /** Appends the compressed form of {@code plain} to {@code sink}. */
@@ -52,7 +52,7 @@ final class LzwEncoder {
                 code = table[slot] & LAST_CODE;
             } else {
                 writeCode(code);
-                if (giveCode()) {
+                if (assignCode()) {
                     table[slot] = key << LzwDecoder.MAX_WIDTH | lastCode;
                     taken[takenCount++] = (short) slot;
                 }
@@ -60,11 +60,11 @@ final class LzwEncoder {
             }
         }
         writeCode(code);
-        giveCode();
+        assignCode();
     }
 
-    /** Takes the next code; false if they were used up and the table is empty now. */
-    private boolean giveCode() {
+    /** Assigns the next code. If none is left, it clears the table and returns false. */
+    private boolean assignCode() {
         lastCode++;
         if (lastCode == 1 << width) {
             width++;
@@ -86,7 +86,7 @@ final class LzwEncoder {
         takenCount = 0;
     }
 
-    /** The slot of the key, or the free one where it belongs. At most 3,837 of the slots are taken, so there always is one. */
+    /** Returns the key's slot, or the free slot for it. The table never fills, because it has at most 3,837 entries. */
     private int find(int key) {
         int slot = (key >>> 12 ^ key) & TABLE_SIZE - 1;
         while (table[slot] != 0 && table[slot] >>> LzwDecoder.MAX_WIDTH != key) {

@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist.wire;
 
-/** Carries a {@link DropReason} up to the decoder's boundary and never past it. Costs no stack trace: hostile bytes must be cheap. */
+/** Carries a {@link DropReason} inside a decoder. It has no stack trace, so that invalid input is cheap. */
 final class Malformed extends Exception {
     private static final long serialVersionUID = 1;
 

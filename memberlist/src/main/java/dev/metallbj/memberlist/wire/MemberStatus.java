@@ -1,14 +1,14 @@
 package dev.metallbj.memberlist.wire;
 
-/** What a node is thought to be. */
+/** A node's membership status. */
 public enum MemberStatus {
-    /** Answers, as far as known. */
+    /** The node responds, as far as is known. */
     ALIVE(0),
-    /** Did not answer; declared dead unless it refutes in time. */
+    /** The node failed a probe, and is declared dead unless it refutes in time. */
     SUSPECT(1),
-    /** Did not refute. */
+    /** The node did not refute a suspicion. */
     DEAD(2),
-    /** Said good-bye. */
+    /** The node left gracefully. */
     LEFT(3);
 
     private final int code;
@@ -26,12 +26,12 @@ public enum MemberStatus {
         throw new Malformed(DropReason.OUT_OF_RANGE);
     }
 
-    /** The number on the wire. */
+    /** Returns the wire value. */
     int code() {
         return code;
     }
 
-    /** Whether the node is gone, for whatever reason. */
+    /** Returns whether the node has died or left. */
     public boolean isGone() {
         return this == DEAD || this == LEFT;
     }

@@ -9,20 +9,20 @@ import java.util.Objects;
  * <p>Numbers that are u32 on the wire are {@code long} here, 0 to 2^32-1. Byte fields that are absent or nil are {@link Bytes#EMPTY}.
  */
 public sealed interface Message {
-    /** A message that can be gossiped: news about one node. */
+    /** An update about one node, which is spread by gossip. */
     sealed interface News extends Message {
-        /** Name of the node that the news is about. */
+        /** Returns the name of the node that the update is about. */
         String node();
 
         long incarnation();
     }
 
     /**
-     * Are you there? On UDP and on TCP.
+     * Requests an {@link Ack}, over UDP or TCP.
      *
-     * @param sequence number that the answer repeats
-     * @param node who is meant; a node of another name must not answer. Empty means anyone
-     * @param replyTo where the answer goes
+     * @param sequence the number that the ack repeats
+     * @param node the target's name, or empty for any node. A node with another name must not ack
+     * @param replyTo where to send the ack
      */
     record Ping(long sequence, String node, ReplyTo replyTo) implements Message {
         public Ping {
@@ -33,14 +33,14 @@ public sealed interface Message {
     }
 
     /**
-     * Ping somebody for me.
+     * Asks the receiver to ping another node and forward the ack.
      *
-     * @param sequence number that the relayed answer repeats
-     * @param target address of the node to ping
-     * @param port of the target; 0 means the port of the receiver of this message
-     * @param node name of the target
-     * @param nack whether a {@link Nack} is wanted when the target does not answer
-     * @param replyTo where the answer goes
+     * @param sequence the number that the forwarded ack repeats
+     * @param target the target's address
+     * @param port the target's port; 0 means the receiver's port
+     * @param node the target's name
+     * @param nack whether to send a {@link Nack} if the target does not respond
+     * @param replyTo where to send the ack or nack
      */
     record IndirectPing(long sequence, Bytes target, int port, String node, boolean nack, ReplyTo replyTo)
             implements Message {
@@ -54,9 +54,9 @@ public sealed interface Message {
     }
 
     /**
-     * The answer to a ping. On UDP and on TCP.
+     * Acknowledges a ping, over UDP or TCP.
      *
-     * @param payload of the answering program; we send none
+     * @param payload application data; this library sends none
      */
     record Ack(long sequence, Bytes payload) implements Message {
         public Ack {
@@ -65,14 +65,14 @@ public sealed interface Message {
         }
     }
 
-    /** The answer to an indirect ping whose target is silent: the messenger at least is healthy. */
+    /** Reports that the target of an indirect ping did not respond. It shows that the relay is reachable. */
     record Nack(long sequence) implements Message {
         public Nack {
             MessageRanges.u32("SeqNo", sequence);
         }
     }
 
-    /** {@code from} got no answer from {@code node}. */
+    /** Reports that {@code from} suspects {@code node}. */
     record Suspect(long incarnation, String node, String from) implements News {
         public Suspect {
             Objects.requireNonNull(node);
@@ -81,7 +81,7 @@ public sealed interface Message {
         }
     }
 
-    /** {@code from} declares {@code node} dead; when both are the same, the node left on purpose. */
+    /** Reports that {@code from} declared {@code node} dead. If both are the same, the node left gracefully. */
     record Dead(long incarnation, String node, String from) implements News {
         public Dead {
             Objects.requireNonNull(node);
@@ -89,18 +89,18 @@ public sealed interface Message {
             MessageRanges.u32("Incarnation", incarnation);
         }
 
-        /** Whether the node itself said so. */
+        /** Returns whether the node itself announced that it is leaving. */
         public boolean isLeave() {
             return node.equals(from);
         }
     }
 
     /**
-     * A node lives and this is how to reach it.
+     * Reports that a node is alive, and how to reach it.
      *
      * @param address 4 or 16 bytes
-     * @param port 0 means the port of the receiver
-     * @param meta data of the node's program, at most 512 bytes by convention
+     * @param port 0 means the receiver's port
+     * @param meta the application's metadata, by convention at most 512 bytes
      */
     record Alive(long incarnation, String node, Bytes address, int port, Bytes meta, Versions versions)
             implements News {
@@ -114,7 +114,7 @@ public sealed interface Message {
         }
     }
 
-    /** A message of the program around memberlist, sent to one member. */
+    /** An application message for one member. */
     record User(Bytes content) implements Message {
         public User {
             Objects.requireNonNull(content);
@@ -122,10 +122,10 @@ public sealed interface Message {
     }
 
     /**
-     * Everything that the sender knows; the receiver answers with the same. TCP only.
+     * The sender's full state. The receiver responds with its own. TCP only.
      *
-     * @param join whether the sender is joining: the versions of all nodes are compared then
-     * @param userState of the program around memberlist; ours is empty
+     * @param join whether the sender is joining
+     * @param userState the application's state; this library sends none
      */
     record PushPull(boolean join, List<NodeState> nodes, Bytes userState) implements Message {
         public PushPull {
@@ -134,7 +134,7 @@ public sealed interface Message {
         }
     }
 
-    /** Why the other side refused the stream. TCP only. */
+    /** The reason why the peer rejected a stream. TCP only. */
     record Failure(String text) implements Message {
         public Failure {
             Objects.requireNonNull(text);

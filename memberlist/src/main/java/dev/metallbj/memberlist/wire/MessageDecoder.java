@@ -3,8 +3,8 @@ package dev.metallbj.memberlist.wire;
 import dev.metallbj.memberlist.wire.MsgpackReader.Fields;
 
 /**
- * Reads the body of one message, the bytes after its type. The case labels are positions in {@link FieldNames}. Bytes after the message are
- * ignored, and a field that is missing is zero, as in the originals.
+ * Decodes the body of one message, after its type byte. The case labels are indexes into {@link FieldNames}. As in
+ * hashicorp/memberlist, trailing bytes are ignored and missing fields are zero.
  */
 final class MessageDecoder {
     private MessageDecoder() {}
@@ -152,7 +152,7 @@ final class MessageDecoder {
         return new Accusation(incarnation, node, from);
     }
 
-    /** The three fields at the end of both kinds of ping. */
+    /** Collects the three source fields of a ping or indirect ping. */
     private static final class ReplyToBuilder {
         private Bytes address = Bytes.EMPTY;
         private int port;

@@ -1,13 +1,13 @@
 package dev.metallbj.memberlist.wire;
 
 /**
- * Writes messages byte for byte as the originals do: the type, then a map with its keys in alphabetical order. A {@link ReplyTo} leaves
- * out what is empty.
+ * Encodes messages byte for byte like hashicorp/memberlist: the type, then a map with its keys in alphabetical order.
+ * Empty fields of a {@link ReplyTo} are omitted.
  */
 public final class MessageEncoder {
     private MessageEncoder() {}
 
-    /** The message without any envelope. */
+    /** Encodes a message without envelopes. */
     public static byte[] encode(Message message) {
         ByteWriter out = new ByteWriter();
         MsgpackWriter pack = new MsgpackWriter(out);
@@ -96,7 +96,7 @@ public final class MessageEncoder {
         pack.key("Node").text(news.node());
     }
 
-    /** Versions are all six or nil: one to five bytes crash the originals. */
+    /** Writes six version bytes or nil, because one to five bytes crash hashicorp/memberlist. */
     private static void alive(MsgpackWriter pack, Message.Alive alive) {
         pack.map(6).key("Addr").bytes(alive.address());
         pack.key("Incarnation").unsigned(alive.incarnation());

@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist.wire;
 
-/** The ranges of numbers in messages. A violation is a mistake in our own code: decoders check before they construct. */
+/** Checks the ranges of numbers in messages. A violation is a programming error, because decoders check first. */
 final class MessageRanges {
     static final long MAX_U32 = 0xffff_ffffL;
     static final int MAX_U16 = 0xffff;

@@ -5,10 +5,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads msgpack values from a part of an array, as tolerantly as the originals: the old and the new specification, wider integers than
- * needed, nil for anything, arrays instead of maps.
+ * Reads msgpack values from a range of an array. Like hashicorp/memberlist, it accepts the old and new specifications,
+ * wider integers than needed, nil for any value, and arrays instead of maps.
  *
- * <p>Every length is compared with what is left before anything is allocated. Nothing recurses, so deep nesting costs no stack.
+ * <p>Every length is checked against the remaining bytes before allocation. There is no recursion, so deep nesting
+ * cannot overflow the stack.
  */
 final class MsgpackReader {
     private static final int NIL = 0xc0;
@@ -18,7 +19,9 @@ final class MsgpackReader {
     private int start;
     private int position;
 
-    /** @param end index after the last byte that may be read */
+    /**
+     * @param end the exclusive end of the range
+     */
     MsgpackReader(byte[] buffer, int start, int end) {
         this.buffer = buffer;
         this.start = start;
@@ -30,18 +33,18 @@ final class MsgpackReader {
         return position;
     }
 
-    /** Goes on reading at {@code newStart}. */
+    /** Continues reading at {@code newStart}. */
     void seek(int newStart) {
         start = newStart;
         position = newStart;
     }
 
-    /** Bytes read since the start or the last seek; byte strings that are not complete do not count. */
+    /** Returns the bytes read since the start or the last seek, excluding incomplete byte strings. */
     int scanned() {
         return position - start;
     }
 
-    /** Opens a message: a map, an array in the order of {@code names}, or nil, which is a message of zeros. */
+    /** Starts reading a message, which is a map, an array in the order of {@code names}, or nil for all zeros. */
     Fields fields(FieldNames names) throws Malformed {
         int head = next();
         if (head == NIL) {
@@ -58,7 +61,7 @@ final class MsgpackReader {
         return new Fields(names, count, false);
     }
 
-    /** The fields of one message, in the order on the wire. */
+    /** Iterates over a message's fields in wire order. */
     final class Fields {
         static final int END = -1;
 
@@ -73,7 +76,7 @@ final class MsgpackReader {
             this.keyed = keyed;
         }
 
-        /** Position in the {@link FieldNames} of the field whose value comes next, or {@link #END}; skips unknown ones. */
+        /** Returns the next field's index in the {@link FieldNames}, or {@link #END}. Unknown fields are skipped. */
         int next() throws Malformed {
             while (done < count) {
                 int field = keyed ? key() : (int) Math.min(done, Integer.MAX_VALUE);
@@ -94,7 +97,7 @@ final class MsgpackReader {
         }
     }
 
-    /** @param max largest value of the field */
+    /** Reads an integer from 0 to {@code max}. */
     long unsigned(long max) throws Malformed {
         long value = integer();
         if (value < 0 || value > max) {
@@ -116,11 +119,11 @@ final class MsgpackReader {
         return Bytes.of(buffer, start, position - start);
     }
 
-    /** Text that identifies something: anything but UTF-8 is refused. */
+    /** Reads an identifier, which must be valid UTF-8. */
     String name() throws Malformed {
         int start = skipBytes();
         String lenient = new String(buffer, start, position - start, StandardCharsets.UTF_8);
-        // A decoder costs as much as the rest of a ping.
+        // Avoids a CharsetDecoder, which costs as much as the rest of a ping.
         if (lenient.indexOf('\uFFFD') < 0) {
             return lenient;
         }
@@ -134,19 +137,19 @@ final class MsgpackReader {
         }
     }
 
-    /** Text for humans: what is not UTF-8 is replaced. */
+    /** Reads text for display, replacing invalid UTF-8. */
     String text() throws Malformed {
         int start = skipBytes();
         return new String(buffer, start, position - start, StandardCharsets.UTF_8);
     }
 
-    /** The next {@code length} bytes as they are. */
+    /** Reads the next {@code length} raw bytes. */
     Bytes take(int length) throws Malformed {
         advance(length);
         return Bytes.of(buffer, position - length, length);
     }
 
-    /** Moves past a byte string and returns where it starts; it ends at {@link #position()}. For content that is read in place. */
+    /** Skips a byte string and returns its offset, for reading in place. It ends at {@link #position()}. */
     int skipBytes() throws Malformed {
         int head = next();
         int length = head == NIL ? 0 : rawLength(head);
@@ -155,7 +158,7 @@ final class MsgpackReader {
         return start;
     }
 
-    /** Each value that is still to come takes at least one byte, so a lying count ends where the bytes end. */
+    /** Skips one value. Each element takes at least one byte, so a false count fails at the end of the input. */
     private void skip() throws Malformed {
         for (long pending = 1; pending > 0; pending--) {
             int head = next();
@@ -169,7 +172,7 @@ final class MsgpackReader {
         }
     }
 
-    /** Number of bytes after the head (and after the length, where there is one) of a value that is no map and no array. */
+    /** Returns the size of a scalar's content, after its first byte and any length field. */
     private long scalarLength(int head) throws Malformed {
         if (isRaw(head)) {
             return rawLength(head);
@@ -191,7 +194,9 @@ final class MsgpackReader {
         };
     }
 
-    /** An integer of any width and sign; nil is 0. What does not fit into a long is out of every field's range. */
+    /**
+     * Reads an integer of any width and sign; nil is 0. A value that overflows a long is out of every field's range.
+     */
     private long integer() throws Malformed {
         int head = next();
         if (head <= 0x7f) {
@@ -217,7 +222,7 @@ final class MsgpackReader {
         return (head & 0xe0) == 0xa0 || head >= 0xc4 && head <= 0xc6 || head >= 0xd9 && head <= 0xdb;
     }
 
-    /** Length of a byte string or text; all of it is there. */
+    /** Reads the length of a string, and checks that the whole string is present. */
     private int rawLength(int head) throws Malformed {
         long length = switch (head) {
             case 0xc4, 0xd9 -> number(1);
@@ -236,7 +241,7 @@ final class MsgpackReader {
         return (int) length;
     }
 
-    /** Number of entries, or -1 if {@code head} starts no map. */
+    /** Returns the number of entries, or -1 if {@code head} does not start a map. */
     private long mapCount(int head) throws Malformed {
         if ((head & 0xf0) == 0x80) {
             return head & 0x0f;
@@ -248,7 +253,7 @@ final class MsgpackReader {
         };
     }
 
-    /** Number of elements, or -1 if {@code head} starts no array. */
+    /** Returns the number of elements, or -1 if {@code head} does not start an array. */
     private long arrayCount(int head) throws Malformed {
         if ((head & 0xf0) == 0x90) {
             return head & 0x0f;

@@ -3,8 +3,8 @@ package dev.metallbj.memberlist.wire;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes msgpack the way the originals do: the old specification, in which text and byte strings are the same ("raw", never str8 or bin),
- * and every integer in its shortest form.
+ * Writes msgpack like hashicorp/memberlist. It uses the old specification, in which text and bytes are both "raw" and
+ * never str8 or bin, and the shortest form of each integer.
  */
 final class MsgpackWriter {
     private final ByteWriter out;
@@ -38,7 +38,7 @@ final class MsgpackWriter {
     }
 
     /**
-     * A field that is signed in the originals; above 127 it looks different from an unsigned one.
+     * Writes a field that hashicorp/memberlist declares as signed. The encoding differs from unsigned above 127.
      *
      * @param value 0 to 2^31-1
      */
@@ -65,7 +65,7 @@ final class MsgpackWriter {
         return this;
     }
 
-    /** Empty bytes are nil. */
+    /** Writes a byte string, or nil if it is empty. */
     MsgpackWriter bytes(Bytes value) {
         if (value.isEmpty()) {
             out.u8(0xc0);

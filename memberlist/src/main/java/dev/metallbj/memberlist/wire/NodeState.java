@@ -3,15 +3,15 @@ package dev.metallbj.memberlist.wire;
 import java.util.Objects;
 
 /**
- * One node as it is listed in a push/pull.
+ * One node's entry in a push/pull message.
  *
- * @param name of the node, never checked here for being empty
- * @param address as sent; normally 4 or 16 bytes
+ * @param name not validated; it may be empty
+ * @param address as received; normally 4 or 16 bytes
  * @param port 0 to 65535
- * @param meta data of the node's program, at most 512 bytes by convention
+ * @param meta the application's metadata, by convention at most 512 bytes
  * @param incarnation 0 to 2^32-1
- * @param status what the sender thinks of the node
- * @param versions {@link Versions#NONE} when not sent
+ * @param status the node's status according to the sender
+ * @param versions {@link Versions#NONE} if absent
  */
 public record NodeState(
         String name, Bytes address, int port, Bytes meta, long incarnation, MemberStatus status, Versions versions) {

@@ -6,8 +6,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * AES-GCM around a message: {@code version, nonce (12), ciphertext, tag (16)}. Version 1 is written; version 0, which pads as in PKCS7, is
- * read too. Holds one cipher and belongs to one thread.
+ * Encrypts and decrypts messages with AES-GCM: {@code version, nonce (12), ciphertext, tag (16)}. It writes version 1,
+ * and also reads version 0, which has PKCS#7 padding. Not thread-safe.
  */
 final class PacketCipher {
     static final int NONCE_LENGTH = 12;
@@ -34,8 +34,10 @@ final class PacketCipher {
     }
 
     /**
-     * @param nonce 12 bytes, never used before with this key
-     * @param additional authenticated but not sent; empty on UDP
+     * Encrypts a message.
+     *
+     * @param nonce 12 bytes that were never used with this key
+     * @param additional data that is authenticated but not included; empty for UDP
      */
     byte[] seal(byte[] nonce, byte[] additional, byte[] plain) {
         if (nonce.length != NONCE_LENGTH) {
@@ -77,7 +79,7 @@ final class PacketCipher {
         } catch (AEADBadTagException e) {
             throw new Malformed(DropReason.WRONG_KEY);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM refused its parameters", e);
+            throw new IllegalStateException("AES-GCM rejected its parameters", e);
         }
     }
 

@@ -6,13 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a push/pull that may arrive in pieces. What was read once is not read again: a large exchange in small pieces stays linear.
+ * Reads a push/pull message incrementally. Complete entries are not parsed again, so a large message that arrives in
+ * small pieces takes linear time.
  */
 final class PushPullReader {
     private final Limits limits;
     private final List<NodeState> nodes = new ArrayList<>();
     private @Nullable Header header;
-    /** Where the first unread unit (header, node or user state) starts. */
+    /** The offset of the first unread part: the header, a node or the user state. */
     private int position;
 
     private record Header(int nodes, int userState, boolean join) {}
@@ -24,10 +25,10 @@ final class PushPullReader {
     }
 
     /**
-     * Reads on.
+     * Continues reading.
      *
-     * @param in over everything from the start of the message to what arrived last
-     * @throws Malformed with TRUNCATED when more bytes are needed; call again then, with a reader over more
+     * @param in covers all bytes of the message that have arrived
+     * @throws Malformed with TRUNCATED if more bytes are needed; call it again when they arrive
      */
     Message.PushPull read(MsgpackReader in) throws Malformed {
         in.seek(position);
@@ -38,7 +39,7 @@ final class PushPullReader {
         }
         while (nodes.size() < known.nodes) {
             nodes.add(MessageDecoder.nodeState(in));
-            done(in);
+            commit(in);
         }
         return new Message.PushPull(known.join, nodes, in.take(known.userState));
     }
@@ -58,12 +59,12 @@ final class PushPullReader {
         if (count > limits.maxNodes() || userState > limits.maxContent()) {
             throw new Malformed(DropReason.TOO_LARGE);
         }
-        done(in);
+        commit(in);
         return new Header((int) count, (int) userState, join);
     }
 
-    /** What was read so far is complete and need not be read again. */
-    private void done(MsgpackReader in) {
+    /** Marks everything read so far as complete. */
+    private void commit(MsgpackReader in) {
         position = in.position();
         in.seek(position);
     }

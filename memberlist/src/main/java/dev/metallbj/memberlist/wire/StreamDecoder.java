@@ -4,38 +4,38 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the one message that a TCP peer sends, as it arrives in pieces: takes off encryption and compression. For one stream and one
- * thread.
+ * Incrementally decrypts, decompresses and decodes the single message that a TCP peer sends. Use one instance per
+ * stream. Not thread-safe.
  */
 public final class StreamDecoder {
-    /** What is known after some bytes. */
+    /** The result of decoding the bytes so far. */
     public sealed interface Outcome {
         /** More bytes are needed. */
         record Incomplete() implements Outcome {}
 
-        /** The message is complete; bytes after it are ignored. One of Ping, Ack, PushPull, Failure. */
+        /** A Ping, Ack, PushPull or Failure message is complete. Further bytes are ignored. */
         record Complete(Message message) implements Outcome {}
 
-        /** The stream is not worth reading on. */
+        /** The stream is invalid and should be closed. */
         record Dropped(DropReason reason) implements Outcome {}
     }
 
     private static final Outcome.Incomplete INCOMPLETE = new Outcome.Incomplete();
     private static final int ENCRYPT_HEADER = 5;
     /**
-     * A value that is still incomplete after so many bytes of small things is hostile. It is read again from its start whenever more
-     * arrives, so this also bounds the work per piece.
+     * Limits the small values in one incomplete entry. The entry is parsed again whenever more bytes arrive, so this
+     * also limits the work per read.
      */
-    private static final int MAX_UNFINISHED = 64 << 10;
+    private static final int MAX_INCOMPLETE_BYTES = 64 << 10;
 
     private final Limits limits;
     private final @Nullable PacketCipher cipher;
-    private final boolean plainIsRefused;
+    private final boolean requiresEncryption;
     private final ByteWriter received;
     private @Nullable Outcome last;
     private @Nullable PushPullReader pushPull;
 
-    /** With {@link Limits#STREAM}. */
+    /** Creates a decoder with {@link Limits#STREAM}. */
     public StreamDecoder(Encryption encryption) {
         this(encryption, Limits.STREAM);
     }
@@ -43,12 +43,13 @@ public final class StreamDecoder {
     public StreamDecoder(Encryption encryption, Limits limits) {
         this.limits = limits;
         this.cipher = encryption.key().map(PacketCipher::new).orElse(null);
-        this.plainIsRefused = cipher != null && encryption.verifyIncoming();
+        this.requiresEncryption = cipher != null && encryption.verifyIncoming();
         this.received = new ByteWriter(limits.maxContent() + ENCRYPT_HEADER);
     }
 
     /**
-     * Takes what has arrived; never throws for what is in it. After Complete or Dropped it returns the same again.
+     * Decodes the next bytes. Invalid content never causes an exception. After Complete or Dropped, further calls
+     * return the same outcome.
      *
      * @throws IndexOutOfBoundsException if the range is not inside {@code bytes}
      */
@@ -68,7 +69,7 @@ public final class StreamDecoder {
         return outcome;
     }
 
-    /** The peer has closed its side. */
+    /** Returns the final outcome after the peer has closed the stream. */
     public Outcome end() {
         if (last == null) {
             last = new Outcome.Dropped(received.length() == 0 ? DropReason.EMPTY : DropReason.TRUNCATED);
@@ -83,21 +84,21 @@ public final class StreamDecoder {
         try {
             int type = received.array()[0] & 0xff;
             if (type == MessageType.ENCRYPT) {
-                return encrypted();
+                return decrypt();
             }
             if (type == MessageType.HAS_LABEL) {
                 throw new Malformed(DropReason.LABELLED);
             }
-            if (plainIsRefused) {
+            if (requiresEncryption) {
                 throw new Malformed(DropReason.NOT_ENCRYPTED);
             }
-            return plain(type);
+            return decodePlain(type);
         } catch (Malformed e) {
             return new Outcome.Dropped(e.reason());
         }
     }
 
-    private Outcome encrypted() throws Malformed {
+    private Outcome decrypt() throws Malformed {
         if (cipher == null) {
             throw new Malformed(DropReason.ENCRYPTED);
         }
@@ -118,53 +119,53 @@ public final class StreamDecoder {
         }
         byte[] header = Arrays.copyOf(buffer, ENCRYPT_HEADER);
         byte[] content = cipher.open(buffer, ENCRYPT_HEADER, end, header);
-        return whole(content);
+        return decodeComplete(content);
     }
 
-    /** Content that is complete: what is missing now will never come. */
-    private Outcome whole(byte[] content) throws Malformed {
+    /** Decodes complete content, so a truncated value is an error. */
+    private Outcome decodeComplete(byte[] content) throws Malformed {
         if (content.length == 0) {
             throw new Malformed(DropReason.EMPTY);
         }
         int type = content[0] & 0xff;
         MsgpackReader in = new MsgpackReader(content, 1, content.length);
         return type == MessageType.COMPRESS
-                ? decompressed(content, Compression.frame(in))
-                : new Outcome.Complete(message(type, in));
+                ? decompress(content, Compression.frame(in))
+                : new Outcome.Complete(decodeMessage(type, in));
     }
 
-    private Outcome decompressed(byte[] buffer, Compression.Frame frame) throws Malformed {
+    private Outcome decompress(byte[] buffer, Compression.Frame frame) throws Malformed {
         ByteWriter content = new ByteWriter(limits.maxDecompressed());
         new LzwDecoder().decompress(buffer, frame.from(), frame.to(), content);
         if (content.length() == 0) {
             throw new Malformed(DropReason.EMPTY);
         }
         byte[] plain = content.array();
-        return new Outcome.Complete(message(plain[0] & 0xff, new MsgpackReader(plain, 1, content.length())));
+        return new Outcome.Complete(decodeMessage(plain[0] & 0xff, new MsgpackReader(plain, 1, content.length())));
     }
 
-    private Outcome plain(int type) throws Malformed {
+    private Outcome decodePlain(int type) throws Malformed {
         byte[] buffer = received.array();
         MsgpackReader in = new MsgpackReader(buffer, 1, received.length());
         Compression.Frame frame;
         try {
             if (type != MessageType.COMPRESS) {
-                return new Outcome.Complete(message(type, in));
+                return new Outcome.Complete(decodeMessage(type, in));
             }
             frame = Compression.frame(in);
         } catch (Malformed e) {
             if (e.reason() != DropReason.TRUNCATED) {
                 throw e;
             }
-            if (in.scanned() > MAX_UNFINISHED) {
+            if (in.scanned() > MAX_INCOMPLETE_BYTES) {
                 throw new Malformed(DropReason.TOO_LARGE);
             }
             return INCOMPLETE;
         }
-        return decompressed(buffer, frame);
+        return decompress(buffer, frame);
     }
 
-    private Message message(int type, MsgpackReader in) throws Malformed {
+    private Message decodeMessage(int type, MsgpackReader in) throws Malformed {
         return switch (type) {
             case MessageType.PING -> MessageDecoder.ping(in);
             case MessageType.ACK -> MessageDecoder.ack(in);

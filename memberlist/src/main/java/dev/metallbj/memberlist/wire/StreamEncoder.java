@@ -2,13 +2,15 @@ package dev.metallbj.memberlist.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes the bytes of one TCP message. For one thread. */
+/** Encodes, compresses and encrypts TCP messages. Not thread-safe. */
 public final class StreamEncoder {
     private final @Nullable PacketCipher cipher;
     private final boolean compress;
     private final Compression compression = new Compression();
 
-    /** @param compress whether messages are compressed where that makes them smaller (EnableCompression) */
+    /**
+     * @param compress whether to compress messages if that makes them smaller (EnableCompression)
+     */
     public StreamEncoder(Encryption encryption, boolean compress) {
         this.cipher = encryption.verifyOutgoing()
                 ? encryption.key().map(PacketCipher::new).orElse(null)
@@ -17,10 +19,10 @@ public final class StreamEncoder {
     }
 
     /**
-     * All bytes to write.
+     * Returns the bytes to write to the stream.
      *
      * @param message a Ping, Ack, PushPull or Failure
-     * @param nonce 12 bytes, never used before; not looked at when the group does not encrypt
+     * @param nonce 12 bytes that were never used before; ignored without encryption
      */
     public byte[] encode(Message message, byte[] nonce) {
         byte[] content = MessageEncoder.encode(message);

@@ -1,26 +1,26 @@
 package dev.metallbj.memberlist.wire;
 
 /**
- * The six version bytes (Vsn) that a node announces. Each is 0 to 255.
+ * The six version bytes (Vsn) that a node advertises, each from 0 to 255.
  *
- * @param protocolMin lowest memberlist protocol that the node understands
- * @param protocolMax highest one; from 5 on the originals add a CRC to gossip for this node
- * @param protocolCurrent the one it speaks
- * @param delegateMin the same three of the program around memberlist: 0 without one, 2 to 5 for serf
- * @param delegateMax see {@code delegateMin}
- * @param delegateCurrent see {@code delegateMin}
+ * @param protocolMin the lowest memberlist protocol version that the node supports
+ * @param protocolMax the highest one; from 5, peers add a checksum to their gossip for this node
+ * @param protocolCurrent the version in use
+ * @param delegateMin the application's lowest version: 0 if it has none, 2 for Serf
+ * @param delegateMax the application's highest version
+ * @param delegateCurrent the application's version in use
  */
 public record Versions(
         int protocolMin, int protocolMax, int protocolCurrent, int delegateMin, int delegateMax, int delegateCurrent) {
-    /** Not announced. Counts as zeros everywhere. */
+    /** No versions were sent. Treated as all zeros. */
     public static final Versions NONE = new Versions(0, 0, 0, 0, 0, 0);
 
-    /** What memberlist announces without a program around it that has versions of its own. */
+    /** What hashicorp/memberlist advertises for an application without versions of its own. */
     public static final Versions MEMBERLIST = new Versions(1, 5, 2, 0, 0, 0);
 
     static final int LENGTH = 6;
 
-    /** More than six bytes are accepted and the rest ignored, as the originals do. */
+    /** Parses the versions. As in hashicorp/memberlist, bytes after the sixth are ignored. */
     static Versions of(Bytes bytes) throws Malformed {
         if (bytes.isEmpty()) {
             return NONE;

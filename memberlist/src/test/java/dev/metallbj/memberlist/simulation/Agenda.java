@@ -3,9 +3,10 @@ package dev.metallbj.memberlist.simulation;
 import java.util.Arrays;
 
 /**
- * Virtual time: what happens when. Events of the same time happen in the order in which they were planned.
+ * Runs events in virtual time. Events with the same time run in the order in which they were scheduled.
  *
- * <p>A heap in three arrays: no object per event besides its action, since hundreds of millions of them pass in a simulated day.
+ * <p>The heap uses three arrays instead of an object per event, because a simulated day has hundreds of millions of
+ * events.
  */
 final class Agenda {
     private static final int CHILDREN = 4;
@@ -21,7 +22,7 @@ final class Agenda {
         return now;
     }
 
-    /** How many events wait. */
+    /** Returns the number of pending events. */
     int size() {
         return size;
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Everything that can go wrong, at random, one thing after the other; from one seed. */
+/** Injects a seeded random sequence of network and host faults. */
 final class Chaos {
     private static final double[] LOSSES = {0, 0, 0.01, 0.05, 0.3};
     private static final double[] DUPLICATES = {0, 0.01, 0.2};
@@ -22,17 +22,17 @@ final class Chaos {
         this.random = simulation.random();
     }
 
-    /** Goes on for so long. */
+    /** Injects faults for the given virtual time. */
     void run(Duration time) {
         long end = simulation.agenda().now() + time.toNanos();
         while (simulation.agenda().now() < end) {
-            oneThing();
+            injectFault();
             simulation.run(Duration.ofMillis(random.nextInt(3000)));
             measure();
         }
     }
 
-    /** Repairs the network and starts everybody except these. */
+    /** Repairs the network, and starts all hosts except the given ones. */
     void end(List<Host> stayDead) {
         simulation.network().heal();
         simulation.network().lose(0);
@@ -54,7 +54,7 @@ final class Chaos {
         return mostEvents;
     }
 
-    private void oneThing() {
+    private void injectFault() {
         switch (random.nextInt(16)) {
             case 0 -> simulation.network().lose(LOSSES[random.nextInt(LOSSES.length)]);
             case 1 -> simulation.network().duplicate(DUPLICATES[random.nextInt(DUPLICATES.length)]);
@@ -66,10 +66,10 @@ final class Chaos {
             case 4 -> split();
             case 5, 6 -> simulation.network().heal();
             case 7, 8 ->
-                any().pause(Duration.ofMillis(90 + random.nextInt(1500)).toNanos());
-            case 9 -> any().pause(Duration.ofSeconds(random.nextInt(60)).toNanos());
-            case 10 -> any().cutPower();
-            case 11 -> any().kill();
+                randomHost().pause(Duration.ofMillis(90 + random.nextInt(1500)).toNanos());
+            case 9 -> randomHost().pause(Duration.ofSeconds(random.nextInt(60)).toNanos());
+            case 10 -> randomHost().cutPower();
+            case 11 -> randomHost().kill();
             case 12 -> startAll(List.of());
             case 13 -> restartAllAtOnce();
             case 14 -> restartOneByOne();
@@ -77,12 +77,12 @@ final class Chaos {
         }
     }
 
-    private Host any() {
+    private Host randomHost() {
         return simulation.host(random.nextInt(simulation.hosts().size()));
     }
 
     private void cutOneWay() {
-        Host from = any();
+        Host from = randomHost();
         simulation.hosts().stream()
                 .filter(to -> random.nextInt(3) == 0)
                 .forEach(to -> simulation.network().cut(from.index(), to.index()));
@@ -113,10 +113,10 @@ final class Chaos {
         }
     }
 
-    /** Its peers are still listed. */
+    /** The other hosts remain in its peer list. */
     private void cutPowerOfAllAndStartOne() {
         simulation.hosts().forEach(Host::cutPower);
-        simulation.start(any());
+        simulation.start(randomHost());
     }
 
     private void measure() {

@@ -9,19 +9,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What holds whatever happens: all views agree in the end, nobody who died and stays dead becomes a member again, and nothing grows.
- * {@code -Dsimulation.chaos=N} sets the number of seeds.
+ * Checks the invariants under random faults: the views converge, no dead member is resurrected, and the queues stay
+ * bounded. {@code -Dsimulation.chaos=N} sets the number of seeds.
  */
 final class ChaosSimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.chaos", 5);
     private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
-    private static final Duration CHAOS = Duration.ofMinutes(3);
+    private static final Duration CHAOS_DURATION = Duration.ofMinutes(3);
 
     /** A member that was paused for up to a minute may still be paused. */
-    private static final Duration AGREEMENT = Duration.ofSeconds(75);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(75);
 
     @Test
-    void viewsConvergeAndNobodyIsResurrectedAndNothingGrows() {
+    void viewsConvergeWithoutResurrectionsOrUnboundedQueues() {
         Durations times = new Durations();
         int queued = 0;
         int pending = 0;
@@ -29,10 +29,10 @@ final class ChaosSimulationTest {
             int size = 3 + (int) (seed * 7 % 20);
             Simulation simulation = Simulation.started(size, Parameters.FAST, seed);
             Chaos chaos = new Chaos(simulation);
-            chaos.run(CHAOS);
+            chaos.run(CHAOS_DURATION);
             List<Host> dead = List.of(simulation.host((int) (seed % size)));
             chaos.end(dead);
-            times.add(simulation.untilViewsAreRight(AGREEMENT));
+            times.add(simulation.untilViewsAreRight(CONVERGENCE_TIMEOUT));
             simulation.run(Duration.ofMinutes(1));
             assertTrue(simulation.viewsAreRight(), "seed " + seed + ": " + simulation.describeViews());
             assertEquals(List.of(), simulation.resurrections(), "seed " + seed);
@@ -42,13 +42,14 @@ final class ChaosSimulationTest {
             pending = Math.max(pending, chaos.mostPending());
         }
         System.out.println("soak: chaos, 3 to 22 members, " + SEEDS + " seeds from " + FIRST_SEED + " of "
-                + CHAOS.toMinutes() + " min: agreed after the end in " + times + "; 0 resurrections; at most " + queued
+                + CHAOS_DURATION.toMinutes() + " min: agreed after the end in " + times + "; 0 resurrections; at most "
+                + queued
                 + " queued, " + pending + " pending");
     }
 
-    /** Everybody else has buried and forgotten the dead one when the stopped one comes back and still holds it for alive. */
+    /** The paused member still lists the dead one as alive, after all other members have forgotten it. */
     @Test
-    void whoWasStoppedForAMinuteResurrectsNobody() {
+    void aMemberPausedForAMinuteDoesNotResurrectTheDead() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             Simulation simulation = Simulation.started(6, Parameters.FAST, seed);
             simulation.host(1).pause(Duration.ofSeconds(60).toNanos());
@@ -61,7 +62,7 @@ final class ChaosSimulationTest {
     }
 
     @Test
-    void hundredsStartAtOnceAndAreRestartedOneByOneAndTogether() {
+    void aLargeGroupConvergesAfterRollingAndSimultaneousRestarts() {
         int size = 200;
         Simulation simulation = Simulation.started(size, Parameters.FAST, FIRST_SEED);
         simulation.network().lose(0.01);

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /**
- * That a member which is up and reachable, pauses included, is declared dead by nobody at 1% loss, and that nothing grows. In
- * {@code make test} for minutes of virtual time; {@code make soak} makes days of them with {@code -Dsimulation.minutes=N},
+ * Checks that no reachable member is declared dead at 1% loss, even with pauses, and that the queues stay bounded.
+ * {@code make test} runs minutes of virtual time. {@code make soak} runs days, with {@code -Dsimulation.minutes=N},
  * {@code -Dsimulation.members=N,N} and {@code -Dsimulation.seed=N}.
  */
 final class DaySimulationTest {
@@ -20,12 +20,12 @@ final class DaySimulationTest {
     private static final double LOSS = 0.01;
 
     @Test
-    void nobodyIsBuriedWhileSomeAreBusy() {
+    void noFalseDeathsWhileSomeMembersAreThrottled() {
         run(Load.BUSY);
     }
 
     @Test
-    void nobodyIsBuriedWhileAllAreBusy() {
+    void noFalseDeathsWhileAllMembersAreThrottled() {
         run(Load.ALL_BUSY);
     }
 

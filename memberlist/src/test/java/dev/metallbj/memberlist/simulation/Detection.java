@@ -3,11 +3,11 @@ package dev.metallbj.memberlist.simulation;
 import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 
-/** How long it takes until all members agree that one is gone. */
+/** Measures the time until all members agree that one has failed. */
 record Detection(int size, Parameters parameters, double loss, Load load, Fault fault) {
-    /** What happens to the one. */
+    /** The ways in which a member can fail. */
     enum Fault {
-        /** Nothing comes back from it. */
+        /** The host sends no more packets. */
         POWER_CUT {
             @Override
             void on(Host host) {
@@ -32,42 +32,42 @@ record Detection(int size, Parameters parameters, double loss, Load load, Fault 
         abstract void on(Host host);
     }
 
-    private static final Duration TOO_LONG = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** Faults of one group before another one with another seed is taken. */
-    private static final int RUNS_OF_ONE_GROUP = 20;
+    /** The number of faults before a new group is started with the next seed. */
+    private static final int RUNS_PER_GROUP = 20;
 
-    /** Random members at random times. The member comes back each time, and the group has settled before the next one goes. */
+    /** Fails random members at random times. After each fault, the member returns and the group settles. */
     Durations measure(int runs, long seed) {
         Durations times = new Durations();
-        for (int left = runs, group = 0; left > 0; left -= RUNS_OF_ONE_GROUP, group++) {
+        for (int left = runs, group = 0; left > 0; left -= RUNS_PER_GROUP, group++) {
             Simulation simulation = Simulation.started(size, parameters, seed + group);
             simulation.network().lose(loss);
             load.on(simulation);
-            simulation.run(settling());
-            for (int i = Math.min(left, RUNS_OF_ONE_GROUP); i > 0; i--) {
-                times.add(once(simulation));
+            simulation.run(settlingTime());
+            for (int i = Math.min(left, RUNS_PER_GROUP); i > 0; i--) {
+                times.add(measureOnce(simulation));
             }
         }
         return times;
     }
 
-    private Duration once(Simulation simulation) {
+    private Duration measureOnce(Simulation simulation) {
         simulation.run(Duration.ofNanos(
                 simulation.random().nextLong(parameters.probeInterval().toNanos() * 4)));
         Host host = simulation.host(simulation.random().nextInt(size));
         fault.on(host);
-        Duration time = simulation.untilAllBury(host, TOO_LONG);
+        Duration time = simulation.untilAllBury(host, TIMEOUT);
         if (!host.isUp()) {
             simulation.start(host);
         }
-        simulation.untilViewsAreRight(TOO_LONG);
-        simulation.run(settling());
+        simulation.untilViewsAreRight(TIMEOUT);
+        simulation.run(settlingTime());
         return time;
     }
 
-    /** Everybody has probed everybody once. */
-    private Duration settling() {
+    /** Returns the time in which every member probes all other members once. */
+    private Duration settlingTime() {
         return parameters.probeInterval().multipliedBy(size + 5L);
     }
 }

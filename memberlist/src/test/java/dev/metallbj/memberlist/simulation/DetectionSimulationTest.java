@@ -12,10 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How fast a group agrees on who is gone, in virtual time. Prints its tables. */
+/** Checks in virtual time how fast a group detects a failure, and prints the times. */
 final class DetectionSimulationTest {
     @Test
-    void powerCutOfThree() {
+    void threeMembersDetectAPowerCutWithin600Milliseconds() {
         Durations times = powerCuts(3, 0.01, 60, Parameters.FAST);
         System.out.println("fast, 3 members, power cut: " + times);
         assertTrue(times.quantile(0.5).toMillis() <= 400, times::toString);
@@ -52,21 +52,21 @@ final class DetectionSimulationTest {
     }
 
     @Test
-    void powerCutOfTen() {
+    void tenMembersDetectAPowerCutWithin800Milliseconds() {
         Durations times = powerCuts(10, 0.01, 30, Parameters.FAST);
         System.out.println("fast, 10 members, power cut: " + times);
         assertTrue(times.quantile(1).toMillis() <= 800, times::toString);
     }
 
     @Test
-    void powerCutOfAHundred() {
+    void aHundredMembersDetectAPowerCutWithin1500Milliseconds() {
         Durations times = powerCuts(100, 0.01, 3, Parameters.FAST);
         System.out.println("fast, 100 members, power cut: " + times);
         assertTrue(times.quantile(1).toMillis() <= 1500, times::toString);
     }
 
     @Test
-    void memberlistsOwnTimesAreSlow() {
+    void theLanProfileTakesSecondsToDetectAPowerCut() {
         Durations times = powerCuts(3, 0.01, 10, Parameters.LAN);
         System.out.println("lan, 3 members, power cut: " + times);
         assertTrue(times.quantile(0.5).toMillis() >= 4000, times::toString);
@@ -86,7 +86,7 @@ final class DetectionSimulationTest {
     }
 
     @Test
-    void whoLeavesIsGoneAtOnce() {
+    void aLeaveSpreadsWithin200Milliseconds() {
         for (int seed = 0; seed < 20; seed++) {
             Simulation simulation = Simulation.started(10, Parameters.FAST, seed);
             Host leaver = simulation.host(4);
@@ -94,12 +94,12 @@ final class DetectionSimulationTest {
             simulation.run(Duration.ofMillis(200));
             for (Host host : simulation.hosts()) {
                 if (host != leaver) {
-                    assertTrue(!simulation.viewOf(host).contains(leaver.name()), host.name() + " was not told");
+                    assertTrue(!simulation.viewOf(host).contains(leaver.name()), host.name() + " missed the leave");
                 }
             }
             leaver.kill();
             simulation.run(Duration.ofSeconds(10));
-            assertEquals(List.of(), simulation.deaths(), "left is not dead");
+            assertEquals(List.of(), simulation.deaths(), "a leave is not a death");
             assertTrue(simulation.viewsAreRight());
         }
     }

@@ -3,7 +3,7 @@ package dev.metallbj.memberlist.simulation;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** Measured times, for tables and bounds. */
+/** Collects measured times and computes their quantiles. */
 final class Durations {
     private long[] sorted = {};
 
@@ -13,7 +13,9 @@ final class Durations {
         Arrays.sort(sorted);
     }
 
-    /** @param share 0 to 1; 1 is the largest */
+    /**
+     * @param share 0 to 1, where 1 is the maximum
+     */
     Duration quantile(double share) {
         return Duration.ofNanos(sorted[Math.max(0, (int) Math.ceil(share * sorted.length) - 1)]);
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * One machine with its kernel and one process, which is a {@link Membership} and the loop around it. The kernel accepts connections as long
- * as the machine has power and the process exists, also while the process is paused; what arrives then waits in its buffers.
+ * Simulates a machine with one process, which runs a {@link Membership}. While the process is paused, the kernel still
+ * accepts connections and buffers the input.
  */
 final class Host {
     private static final byte[] NO_NONCE = {};
@@ -36,14 +36,14 @@ final class Host {
     private boolean powered = true;
     private long pausedUntil;
     private long plannedTick = Long.MAX_VALUE;
-    /** By index, those who take this host for dead or gone. */
+    /** The indexes of the hosts that consider this one dead or departed. */
     private final BitSet buriedBy = new BitSet();
 
-    private final Map<Host, Long> buriedIncarnations = new HashMap<>();
+    private final Map<Host, Long> deadIncarnations = new HashMap<>();
     private long downSince;
 
-    /** Counts starts, so that nothing meant for an earlier process reaches a later one. */
-    private int life;
+    /** Counts starts and kills, so that input for an earlier process does not reach a later one. */
+    private int generation;
 
     Host(Simulation simulation, int index, Endpoint endpoint) {
         this.simulation = simulation;
@@ -63,20 +63,20 @@ final class Host {
         return endpoint;
     }
 
-    /** Whether the process runs or will go on: paused is not dead. */
+    /** Returns whether the process exists, even if it is paused. */
     boolean isUp() {
         return powered && process.isPresent();
     }
 
-    /** @param incarnation that this observer took for dead */
+    /** Records that an observer declared this incarnation dead. */
     void buriedBy(Host observer, long incarnation) {
         buriedBy.set(observer.index);
-        buriedIncarnations.put(observer, incarnation);
+        deadIncarnations.put(observer, incarnation);
     }
 
-    /** What this observer has buried since this host was started last, or -1. */
+    /** Returns the incarnation that the observer has declared dead since this host last started, or -1. */
     long buriedIncarnation(Host observer) {
-        return buriedBy.get(observer.index) ? buriedIncarnations.getOrDefault(observer, -1L) : -1;
+        return buriedBy.get(observer.index) ? deadIncarnations.getOrDefault(observer, -1L) : -1;
     }
 
     long downSince() {
@@ -93,7 +93,7 @@ final class Host {
 
     void start(Supplier<Membership> newProcess) {
         powered = true;
-        life++;
+        generation++;
         waiting.clear();
         pausedUntil = simulation.agenda().now();
         process = Optional.of(newProcess.get());
@@ -101,26 +101,26 @@ final class Host {
         planTick();
     }
 
-    /** Nothing comes back from this machine any more. */
+    /** Turns the machine off, so that it sends no more packets. */
     void cutPower() {
         kill();
         powered = false;
     }
 
-    /** The process is gone; the kernel refuses connections. */
+    /** Ends the process. The kernel then refuses connections. */
     void kill() {
         if (isUp()) {
             downSince = simulation.agenda().now();
         }
-        life++;
+        generation++;
         process = Optional.empty();
         waiting.clear();
     }
 
     void pause(long nanos) {
         pausedUntil = Math.max(pausedUntil, simulation.agenda().now() + nanos);
-        int thisLife = life;
-        simulation.agenda().at(pausedUntil, () -> ifSame(thisLife, this::resume));
+        int currentGeneration = generation;
+        simulation.agenda().at(pausedUntil, () -> ifSameProcess(currentGeneration, this::resume));
     }
 
     void give(Input input) {
@@ -138,7 +138,7 @@ final class Host {
         return simulation.agenda().now() < pausedUntil;
     }
 
-    /** As the agent does it: first the sockets, then the timers. */
+    /** Handles the buffered input before the timers, as the agent does. */
     private void resume() {
         if (isPaused()) {
             return;
@@ -167,7 +167,7 @@ final class Host {
         }
     }
 
-    /** Only the plan that is the latest: an earlier tick has taken the place of the others. */
+    /** Runs a scheduled tick, unless an earlier one has replaced it. */
     private void tickPlannedFor(long at) {
         if (plannedTick == at) {
             plannedTick = Long.MAX_VALUE;
@@ -186,8 +186,8 @@ final class Host {
         }
     }
 
-    private void ifSame(int thatLife, Runnable action) {
-        if (life == thatLife && process.isPresent()) {
+    private void ifSameProcess(int expectedGeneration, Runnable action) {
+        if (generation == expectedGeneration && process.isPresent()) {
             action.run();
         }
     }
@@ -276,27 +276,27 @@ final class Host {
     }
 
     private void connect(Host other, long giveUpAt, Runnable connected, Runnable refused) {
-        int thisLife = life;
+        int currentGeneration = generation;
         simulation
                 .network()
                 .handshake(
                         index,
                         other.index,
-                        () -> ifSame(thisLife, () -> {
+                        () -> ifSameProcess(currentGeneration, () -> {
                             if (other.powered && simulation.agenda().now() <= giveUpAt) {
                                 (other.process.isPresent() ? connected : refused).run();
                             }
                         }));
     }
 
-    /** What the process does with a stream waits until it runs. */
+    /** Runs the action once the process is not paused. */
     private void whenRunning(Runnable action) {
-        int thisLife = life;
+        int currentGeneration = generation;
         simulation
                 .agenda()
                 .at(
                         pausedUntil,
-                        () -> ifSame(thisLife, () -> {
+                        () -> ifSameProcess(currentGeneration, () -> {
                             if (isPaused()) {
                                 whenRunning(action);
                             } else {

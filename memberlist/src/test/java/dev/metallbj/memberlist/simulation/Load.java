@@ -2,21 +2,24 @@ package dev.metallbj.memberlist.simulation;
 
 import java.time.Duration;
 
-/** What keeps the processes of a group from running while their kernels go on. */
+/** The patterns of process pauses. The kernels keep running. */
 enum Load {
-    /** Nothing. */
+    /** No pauses. */
     CALM,
-    /** Every tenth member, at least one, runs 10 ms of each 100 ms; and each member stands still for a second about every 70 s. */
+    /**
+     * Every tenth member, and at least one, runs 10 ms of each 100 ms. Each member also pauses for a second about every
+     * 70 s.
+     */
     BUSY,
-    /** All members run 10 ms of each 100 ms, as with a CPU quota of 100m that is used up. */
+    /** All members run 10 ms of each 100 ms, as with an exhausted CPU limit of 100m. */
     ALL_BUSY;
 
     private static final long PERIOD = Duration.ofMillis(100).toNanos();
-    private static final long STOPPED = Duration.ofMillis(90).toNanos();
-    private static final long STANDSTILL = Duration.ofSeconds(1).toNanos();
-    private static final long STANDSTILL_EVERY = Duration.ofSeconds(70).toNanos();
+    private static final long THROTTLED_TIME = Duration.ofMillis(90).toNanos();
+    private static final long PAUSE_TIME = Duration.ofSeconds(1).toNanos();
+    private static final long PAUSE_INTERVAL = Duration.ofSeconds(70).toNanos();
 
-    /** From now on. */
+    /** Applies this load from now on. */
     void on(Simulation simulation) {
         int size = simulation.hosts().size();
         switch (this) {
@@ -25,7 +28,7 @@ enum Load {
                 for (int i = 0; i < size; i += 10) {
                     throttle(simulation, i);
                 }
-                standStillNowAndThen(simulation, STANDSTILL_EVERY / size);
+                pauseRandomHosts(simulation, PAUSE_INTERVAL / size);
             }
             case ALL_BUSY -> {
                 for (int i = 0; i < size; i++) {
@@ -35,21 +38,21 @@ enum Load {
         }
     }
 
-    /** A process under a CPU quota that it uses up: 90 ms of each 100 ms it does not run. */
+    /** Pauses a process for 90 ms of each 100 ms, like an exhausted CPU quota. */
     static void throttle(Simulation simulation, int index) {
         simulation.agenda().after(simulation.random().nextLong(PERIOD), () -> throttled(simulation, index));
     }
 
     private static void throttled(Simulation simulation, int index) {
-        simulation.host(index).pause(STOPPED);
+        simulation.host(index).pause(THROTTLED_TIME);
         simulation.agenda().after(PERIOD, () -> throttled(simulation, index));
     }
 
-    private static void standStillNowAndThen(Simulation simulation, long every) {
+    private static void pauseRandomHosts(Simulation simulation, long every) {
         simulation.agenda().after(every / 2 + simulation.random().nextLong(every), () -> {
             int index = simulation.random().nextInt(simulation.hosts().size());
-            simulation.host(index).pause(STANDSTILL);
-            standStillNowAndThen(simulation, every);
+            simulation.host(index).pause(PAUSE_TIME);
+            pauseRandomHosts(simulation, every);
         });
     }
 }

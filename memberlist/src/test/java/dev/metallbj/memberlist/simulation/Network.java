@@ -4,21 +4,22 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
-/** Loses, delays, duplicates and reorders packets, and is cut in places; all from one seed. */
+/** Simulates packet loss, delay, duplication, reordering and partitions from a seed. */
 final class Network {
-    /** When the kernel sends lost TCP segments again, the first time; a lost SYN waits longer. */
-    private static final long RETRANSMISSION = Duration.ofMillis(200).toNanos();
+    /** The initial TCP retransmission timeout for data. */
+    private static final long DATA_RETRANSMISSION_TIMEOUT =
+            Duration.ofMillis(200).toNanos();
 
-    private static final long SYN_RETRANSMISSION = Duration.ofSeconds(1).toNanos();
+    private static final long SYN_RETRANSMISSION_TIMEOUT = Duration.ofSeconds(1).toNanos();
     private static final int SYN_TRIES = 5;
 
-    /** Bytes of a SYN beyond the headers that every packet has. */
-    private static final int SYN = 32;
+    /** The size of a SYN beyond the common headers. */
+    private static final int SYN_BYTES = 32;
 
     private final Agenda agenda;
     private final RandomGenerator random;
     private final int hosts;
-    /** Paths that are cut, numbered from * hosts + to. */
+    /** The broken paths, indexed by {@code from * hosts + to}. */
     private final BitSet cuts = new BitSet();
 
     private double loss;
@@ -34,7 +35,7 @@ final class Network {
         this.random = random;
     }
 
-    /** @param share 0 to 1, of each direction */
+    /** Sets the loss rate in each direction, from 0 to 1. */
     void lose(double share) {
         loss = share;
     }
@@ -43,9 +44,9 @@ final class Network {
         duplicates = share;
     }
 
-    void delay(Duration least, Duration more) {
-        delay = least.toNanos();
-        jitter = more.toNanos();
+    void delay(Duration min, Duration maxJitter) {
+        delay = min.toNanos();
+        jitter = maxJitter.toNanos();
     }
 
     void cut(int from, int to) {
@@ -60,12 +61,12 @@ final class Network {
         return !cuts.get(from * hosts + to);
     }
 
-    /** What was sent so far; what was lost counts too. */
+    /** Returns the traffic so far, including lost packets. */
     Traffic traffic() {
         return traffic.copy();
     }
 
-    /** One UDP packet, or what a single IP packet does. */
+    /** Sends one unreliable packet. */
     void packet(int from, int to, int size, Runnable arrive) {
         traffic.count(from, to, size);
         for (int copies = random.nextDouble() < duplicates ? 2 : 1; copies > 0; copies--) {
@@ -75,9 +76,9 @@ final class Network {
         }
     }
 
-    /** A SYN and its answer: sent again, later and later, until one pair gets through. */
+    /** Performs a TCP handshake, retransmitting the SYN with exponential backoff. */
     void handshake(int from, int to, Runnable connected) {
-        handshake(from, to, connected, SYN_RETRANSMISSION, SYN_TRIES);
+        handshake(from, to, connected, SYN_RETRANSMISSION_TIMEOUT, SYN_TRIES);
     }
 
     private void handshake(int from, int to, Runnable connected, long wait, int tries) {
@@ -88,8 +89,8 @@ final class Network {
         packet(
                 from,
                 to,
-                SYN,
-                () -> packet(to, from, SYN, () -> {
+                SYN_BYTES,
+                () -> packet(to, from, SYN_BYTES, () -> {
                     if (!done[0]) {
                         done[0] = true;
                         connected.run();
@@ -102,14 +103,14 @@ final class Network {
         });
     }
 
-    /** A segment of an established connection: late when it was lost, and lost for good only where the path is cut. */
+    /** Sends a TCP segment. Loss only delays it, unless the path is broken. */
     void segment(int from, int to, int size, Runnable arrive) {
         traffic.count(from, to, size);
         if (!isOpen(from, to)) {
             return;
         }
         long late = 0;
-        for (long wait = RETRANSMISSION; random.nextDouble() < loss; wait *= 2) {
+        for (long wait = DATA_RETRANSMISSION_TIMEOUT; random.nextDouble() < loss; wait *= 2) {
             late += wait;
         }
         agenda.after(oneWay() + late, arrive);

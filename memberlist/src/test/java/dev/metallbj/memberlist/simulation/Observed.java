@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * What a group did during some virtual time in which nobody died.
+ * The statistics of a group during a period without failures.
  *
- * @param hours virtual
- * @param falseDeaths how often somebody took a living member for dead
- * @param suspicions how often somebody suspected a member because of a probe of its own
- * @param packetsSent by one member in a second, in the mean
- * @param bytesSent by one member in a second, in the mean, with the headers of IP and UDP or TCP
- * @param mostBytes sent or received by the member that had most to do, in a second, in the mean
- * @param mostQueued longest queue of news that was seen
- * @param mostPending most questions, relays and looks under way that were seen at one member
+ * @param hours the virtual duration
+ * @param falseDeaths how often a member declared a running member dead
+ * @param suspicions how often a failed probe caused a suspicion
+ * @param packetsSent the mean per member and second
+ * @param bytesSent the mean per member and second, including IP, UDP and TCP headers
+ * @param mostBytes the bytes per second that the busiest member sent or received
+ * @param mostQueued the longest broadcast queue
+ * @param mostPending the most probes, relayed pings and rechecks that were pending at one member
  */
 record Observed(
         double hours,
@@ -25,9 +25,9 @@ record Observed(
         double mostBytes,
         int mostQueued,
         int mostPending) {
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
-    /** Runs a group for so long under a load. */
+    /** Starts a group, and observes it under a load. */
     static Observed of(int size, Parameters parameters, double loss, Load load, Duration time, long seed) {
         Simulation simulation = Simulation.started(size, parameters, seed);
         simulation.network().lose(loss);
@@ -36,7 +36,7 @@ record Observed(
         return of(simulation, time);
     }
 
-    /** Runs it for so long. */
+    /** Observes a running group. */
     static Observed of(Simulation simulation, Duration time) {
         Traffic before = simulation.network().traffic();
         int deaths = simulation.falseDeaths().size();
@@ -44,7 +44,7 @@ record Observed(
         int queued = 0;
         int pending = 0;
         for (long seconds = time.toSeconds(); seconds > 0; seconds--) {
-            simulation.run(LOOK_EVERY);
+            simulation.run(SAMPLE_INTERVAL);
             for (Host host : simulation.hosts()) {
                 if (host.isUp()) {
                     queued = Math.max(queued, host.membership().queued());

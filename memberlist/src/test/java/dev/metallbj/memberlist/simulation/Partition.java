@@ -3,14 +3,14 @@ package dev.metallbj.memberlist.simulation;
 import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 
-/** How long it takes until all views agree again after a partition of 15 s is healed. */
+/** Measures the time until all views agree again after a partition of 15 s has healed. */
 final class Partition {
     private static final Duration LENGTH = Duration.ofSeconds(15);
-    private static final Duration TOO_LONG = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private Partition() {}
 
-    /** Into two parts of random sizes, each time of another group. */
+    /** Splits a new group at a random position in each run. */
     static Durations measure(int size, Parameters parameters, double loss, int runs, long seed) {
         Durations times = new Durations();
         for (int run = 0; run < runs; run++) {
@@ -20,10 +20,10 @@ final class Partition {
             simulation.split(first);
             simulation.run(LENGTH);
             if (simulation.viewsAreRight()) {
-                throw new AssertionError("nobody noticed the partition");
+                throw new AssertionError("no member noticed the partition");
             }
             simulation.network().heal();
-            times.add(simulation.untilViewsAreRight(TOO_LONG));
+            times.add(simulation.untilViewsAreRight(TIMEOUT));
         }
         return times;
     }

@@ -4,13 +4,13 @@ import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 import java.util.List;
 
-/** A set of parameters with a name, for tables. */
+/** A named set of parameters. */
 record Profile(String name, Parameters parameters) {
     static final Profile FAST = new Profile("fast", Parameters.FAST);
     static final Profile LAN = new Profile("lan", Parameters.LAN);
     static final Profile WAN = new Profile("wan", Parameters.WAN);
 
-    /** What might have become the profile fast, the chosen one included. */
+    /** The fast profile and its alternatives, for comparison. */
     static final List<Profile> CANDIDATES = List.of(
             candidate(50, 25, 2, 25),
             candidate(60, 30, 2, 30),

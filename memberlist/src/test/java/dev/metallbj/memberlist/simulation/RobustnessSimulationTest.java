@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** That nobody who is up and reachable is declared dead, and that all views agree in the end, in virtual time. */
+/** Checks in virtual time that no reachable member is declared dead, and that the views converge. */
 final class RobustnessSimulationTest {
     @Test
-    void aPausedProcessLivesForThreeSeconds() {
+    void aPauseOfUnderThreeSecondsIsNotADeath() {
         for (int seed = 0; seed < 10; seed++) {
             Simulation simulation = Simulation.started(5, Parameters.FAST, seed);
             simulation.host(2).pause(Duration.ofMillis(2500).toNanos());
@@ -33,7 +33,7 @@ final class RobustnessSimulationTest {
     }
 
     @Test
-    void originalsInTheGroupSlowNobodyDownAndAreGivenTheirTime() {
+    void hashicorpMembersKeepLanTimeoutsAndDoNotDelayFastMembers() {
         Simulation simulation = Simulation.started(6, 2, Parameters.FAST, 21);
         simulation.network().lose(0.01);
         Load.throttle(simulation, 0);
@@ -47,18 +47,19 @@ final class RobustnessSimulationTest {
                     host.isUp() && simulation.viewOf(host).contains("node-4"),
                     host.name() + " does not know after 1 s");
         }
-        // An original that the news misses goes by its own times, or hears of it with the next exchange.
-        Duration ours = simulation.untilViewsAreRight(Duration.ofSeconds(30));
+        // A hashicorp/memberlist member that misses the broadcast uses its own timeouts, or waits for the next sync.
+        Duration fastDetection = simulation.untilViewsAreRight(Duration.ofSeconds(30));
 
         simulation.host(1).cutPower();
-        Duration original = simulation.untilViewsAreRight(Duration.ofMinutes(2));
-        assertTrue(original.toMillis() >= 4000, "an original was buried after " + original);
-        System.out.println("4 of ours and 2 originals: agreed within 1 s that one of ours died (" + ours.toMillis()
-                + " ms later all did), after " + original.toMillis() + " ms that an original did");
+        Duration lanDetection = simulation.untilViewsAreRight(Duration.ofMinutes(2));
+        assertTrue(lanDetection.toMillis() >= 4000, "a hashicorp member was declared dead after " + lanDetection);
+        System.out.println(
+                "4 fast and 2 hashicorp members: detected a fast member's death within 1 s (" + fastDetection.toMillis()
+                        + " ms later all did), after " + lanDetection.toMillis() + " ms for a hashicorp member");
     }
 
     @Test
-    void aHealedPartitionIsForgottenWithinTwoSeconds() {
+    void viewsConvergeWithinTwoSecondsAfterAPartition() {
         Durations times = new Durations();
         for (int seed = 0; seed < 10; seed++) {
             Simulation simulation = Simulation.started(6, Parameters.FAST, seed);
@@ -74,15 +75,15 @@ final class RobustnessSimulationTest {
     }
 
     @Test
-    void oneDirectionOfOnePathMayBeCut() {
+    void indirectPingsBridgeAOneWayFailure() {
         Simulation simulation = Simulation.started(5, Parameters.FAST, 3);
         simulation.network().cut(0, 1);
         simulation.run(Duration.ofMinutes(1));
-        assertTrue(simulation.viewsAreRight(), "the others vouch for both");
+        assertTrue(simulation.viewsAreRight(), "indirect pings must reach both");
     }
 
     @Test
-    void allLosePowerAndComeBack() {
+    void theGroupRecoversFromATotalPowerFailure() {
         Simulation simulation = Simulation.started(10, Parameters.FAST, 4);
         simulation.hosts().forEach(Host::cutPower);
         simulation.start(simulation.host(7));
@@ -94,7 +95,7 @@ final class RobustnessSimulationTest {
     }
 
     @Test
-    void restartsUnderTheSameNameAreNoticedAndWelcome() {
+    void restartedMembersRejoinUnderTheSameName() {
         Simulation simulation = Simulation.started(5, Parameters.FAST, 8);
         for (int round = 0; round < 20; round++) {
             Host host = simulation.host(round % 5);
@@ -106,7 +107,7 @@ final class RobustnessSimulationTest {
     }
 
     @Test
-    void thirtyPercentLossHealsInTheEnd() {
+    void viewsConvergeAfterThirtyPercentLoss() {
         Simulation simulation = Simulation.started(10, Parameters.FAST, 9);
         simulation.network().lose(0.3);
         simulation.run(Duration.ofMinutes(1));
@@ -115,7 +116,7 @@ final class RobustnessSimulationTest {
     }
 
     @Test
-    void theSameSeedIsTheSameRun() {
+    void theSameSeedReproducesTheRun() {
         assertEquals(fingerprint(17), fingerprint(17));
         assertFalse(fingerprint(17).equals(fingerprint(18)));
     }

@@ -23,10 +23,10 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** A group of members in virtual time. The same seed gives the same run, event by event. */
+/** Simulates a group in virtual time. The same seed produces the same events. */
 final class Simulation {
     private static final int PORT = 7946;
-    private static final long NEWS_ON_ITS_WAY = Duration.ofSeconds(30).toNanos();
+    private static final long MAX_UPDATE_DELAY = Duration.ofSeconds(30).toNanos();
     private static final Bytes OUR_META = Bytes.of(new byte[] {'M', 1});
 
     private final Agenda agenda = new Agenda();
@@ -38,16 +38,12 @@ final class Simulation {
     private final List<Death> deaths = new ArrayList<>();
     private final List<Resurrection> resurrections = new ArrayList<>();
     private long suspicions;
-    private int originals;
+    private int hashicorpMembers;
 
-    /** Somebody declared somebody dead, or heard of it. */
+    /** An observer marked a member as dead. */
     record Death(long at, String observer, String dead, boolean isFalse) {}
 
-    /**
-     * Two parts that do not reach each other.
-     *
-     * @param first so many hosts, the first ones, are cut from the others
-     */
+    /** Partitions the network between the {@code first} hosts and the rest. */
     void split(int first) {
         for (int a = 0; a < first; a++) {
             for (int b = first; b < hosts.size(); b++) {
@@ -57,7 +53,7 @@ final class Simulation {
         }
     }
 
-    /** Somebody who had buried a host took it for alive again, and it was not. */
+    /** An observer marked a dead member as alive again, although it was still down. */
     record Resurrection(long at, String observer, String dead) {}
 
     Simulation(int size, Parameters parameters, long seed) {
@@ -75,18 +71,21 @@ final class Simulation {
         if (host < 508) {
             return InetAddress.ofLiteral(host < 254 ? "192.0.2." + (host + 1) : "198.51.100." + (host - 253));
         }
-        return InetAddress.ofLiteral("198.18." + host / 250 + "." + (1 + host % 250)); // for measurements, RFC 2544
+        return InetAddress.ofLiteral(
+                "198.18." + host / 250 + "." + (1 + host % 250)); // the benchmarking range of RFC 2544
     }
 
-    /** All of them, started within one second, and five seconds to find each other. */
+    /** Starts all members within one second, and gives them five more seconds to join. */
     static Simulation started(int size, Parameters parameters, long seed) {
         return started(size, 0, parameters, seed);
     }
 
-    /** @param originals so many of them, the first ones, behave like the original: LAN times and no metadata */
-    static Simulation started(int size, int originals, Parameters parameters, long seed) {
+    /**
+     * @param hashicorpMembers how many of the first hosts act like hashicorp/memberlist, with LAN timing and no metadata
+     */
+    static Simulation started(int size, int hashicorpMembers, Parameters parameters, long seed) {
         Simulation simulation = new Simulation(size, parameters, seed);
-        simulation.originals = originals;
+        simulation.hashicorpMembers = hashicorpMembers;
         for (Host host : simulation.hosts) {
             simulation.agenda.after(
                     simulation.random.nextLong(Duration.ofSeconds(1).toNanos()), () -> simulation.start(host));
@@ -135,7 +134,7 @@ final class Simulation {
         return resurrections;
     }
 
-    /** How often somebody suspected another because of a probe of its own. */
+    /** Returns how often a failed probe caused a suspicion. */
     long suspicions() {
         return suspicions;
     }
@@ -143,11 +142,11 @@ final class Simulation {
     void start(Host host) {
         hosts.forEach(other -> other.buriedBy().clear(host.index()));
         host.buriedBy().clear();
-        boolean isOriginal = host.index() < originals;
+        boolean isHashicorp = host.index() < hashicorpMembers;
         host.start(() -> new Membership(
-                new Self(host.name(), host.endpoint(), isOriginal ? Bytes.EMPTY : OUR_META, Versions.MEMBERLIST),
-                isOriginal ? Parameters.LAN : parameters,
-                meta -> !isOriginal && meta.equals(OUR_META),
+                new Self(host.name(), host.endpoint(), isHashicorp ? Bytes.EMPTY : OUR_META, Versions.MEMBERLIST),
+                isHashicorp ? Parameters.LAN : parameters,
+                meta -> !isHashicorp && meta.equals(OUR_META),
                 0,
                 random,
                 agenda.now()));
@@ -186,23 +185,22 @@ final class Simulation {
 
     private void joined(Host observer, Member member) {
         Host host = host(member.endpoint()).orElseThrow();
-        // Its own news of a higher incarnation may still have been on the way when it died.
-        boolean isOldNews = member.incarnation() <= host.buriedIncarnation(observer)
-                || agenda.now() - host.downSince() > NEWS_ON_ITS_WAY;
-        if (!host.isUp() && isOldNews) {
+        // An alive message with a higher incarnation may still have been in transit when the host died.
+        boolean isStale = member.incarnation() <= host.buriedIncarnation(observer)
+                || agenda.now() - host.downSince() > MAX_UPDATE_DELAY;
+        if (!host.isUp() && isStale) {
             resurrections.add(new Resurrection(agenda.now(), observer.name(), member.name()));
         }
         host.buriedBy().clear(observer.index());
     }
 
-    /** @param exception is not asked */
-    private boolean isBuriedByAll(Host dead, Host exception) {
+    private boolean isDeadForAll(Host dead) {
         return hosts.stream()
-                .filter(host -> host.isUp() && host != dead && host != exception)
+                .filter(host -> host.isUp() && host != dead)
                 .allMatch(host -> dead.buriedBy().get(host.index()));
     }
 
-    /** The names that this host thinks are live. */
+    /** Returns the names of the members that the host considers live. */
     Set<String> viewOf(Host host) {
         Set<String> names = new TreeSet<>();
         for (Member member : host.membership().members()) {
@@ -213,33 +211,33 @@ final class Simulation {
         return names;
     }
 
-    /** Whether all that are up see exactly those that are up. */
+    /** Returns whether every running host sees exactly the running hosts. */
     boolean viewsAreRight() {
         Set<String> up = new TreeSet<>();
         hosts.stream().filter(Host::isUp).forEach(host -> up.add(host.name()));
         return hosts.stream().filter(Host::isUp).allMatch(host -> viewOf(host).equals(up));
     }
 
-    /** Runs until all others that are up have declared this host dead, and says how long it took. */
-    Duration untilAllBury(Host dead, Duration most) {
+    /** Runs until all running hosts have declared this one dead, and returns the elapsed time. */
+    Duration untilAllBury(Host dead, Duration timeout) {
         long start = agenda.now();
         long step = Duration.ofMillis(1).toNanos();
-        while (!isBuriedByAll(dead, dead)) {
-            if (agenda.now() - start > most.toNanos()) {
-                throw new AssertionError(dead.name() + " is still live after " + most + ": " + describeViews());
+        while (!isDeadForAll(dead)) {
+            if (agenda.now() - start > timeout.toNanos()) {
+                throw new AssertionError(dead.name() + " is still live after " + timeout + ": " + describeViews());
             }
             agenda.runUntil(agenda.now() + step);
         }
         return Duration.ofNanos(agenda.now() - start);
     }
 
-    /** Runs until the views are right, at most for so long, and says how long it took. */
-    Duration untilViewsAreRight(Duration most) {
+    /** Runs until the views are correct, and returns the elapsed time. */
+    Duration untilViewsAreRight(Duration timeout) {
         long start = agenda.now();
         long step = Duration.ofMillis(5).toNanos();
         while (!viewsAreRight()) {
-            if (agenda.now() - start > most.toNanos()) {
-                throw new AssertionError("views still differ after " + most + ": " + describeViews());
+            if (agenda.now() - start > timeout.toNanos()) {
+                throw new AssertionError("views still differ after " + timeout + ": " + describeViews());
             }
             agenda.runUntil(agenda.now() + step);
         }

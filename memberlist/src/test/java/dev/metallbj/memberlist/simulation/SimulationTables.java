@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Makes the tables of docs/development/gossip.md.
+ * Generates the tables of docs/development/gossip.md.
  *
  * <p>{@code make simulation} prints them, and {@code DOCS=1} writes them into the page, between the comments
- * "simulation NAME" and "end". The tables "candidates" and "sizes" are only printed.
+ * "simulation NAME" and "end". The table "candidates" is only printed.
  */
 public final class SimulationTables {
     private static final long SEED = 1;
@@ -21,9 +21,9 @@ public final class SimulationTables {
     private SimulationTables() {}
 
     /**
-     * Makes the tables asked for.
+     * Generates the requested tables.
      *
-     * @param args page to write to or {@code -}, and the names of the tables; none are all
+     * @param args the page to update or {@code -}, followed by the table names; all tables if there are none
      */
     public static void main(String[] args) throws IOException {
         Path page = Path.of(args[0]);
@@ -33,13 +33,13 @@ public final class SimulationTables {
                 String table = table(name);
                 System.out.println(table);
                 if (!args[0].equals("-") && PUBLISHED.contains(name)) {
-                    Files.writeString(page, replaced(Files.readString(page), name, table));
+                    Files.writeString(page, replaceTable(Files.readString(page), name, table));
                 }
             }
         }
     }
 
-    private static String replaced(String text, String name, String table) {
+    private static String replaceTable(String text, String name, String table) {
         String start = "<!-- simulation " + name + " -->\n";
         int from = text.indexOf(start);
         if (from < 0) {
@@ -121,7 +121,7 @@ public final class SimulationTables {
                                 "| %s | %d | %s | %.0f%% | %.1f | %d | %,.0f | %.1f | %,.0f | %,.0f |%n",
                                 profile.name(),
                                 size,
-                                words(load),
+                                describe(load),
                                 100 * loss,
                                 seen.hours(),
                                 seen.falseDeaths(),
@@ -141,7 +141,8 @@ public final class SimulationTables {
                         "| members | detection p50 (s) | detection max (s) | runs | packets/s | bytes/s | max bytes/s | false deaths | memory per member (KiB) |\n")
                 .append("|---|---|---|---|---|---|---|---|---|\n");
         for (int size : List.of(100, 1_000)) {
-            Durations times = cuts(Profile.FAST, size, Load.CALM, size == 100 ? 20 : 2); // a minute of CPU each
+            Durations times =
+                    powerCuts(Profile.FAST, size, Load.CALM, size == 100 ? 20 : 2); // a run with 1,000 takes minutes
             long before = usedBytes();
             Simulation simulation = Simulation.started(size, Profile.FAST.parameters(), SEED);
             simulation.network().lose(LOSS);
@@ -176,9 +177,11 @@ public final class SimulationTables {
                 .append("|---|---|---|---|---|---|---|---|---|\n");
         for (Profile profile : Profile.CANDIDATES) {
             Durations[] times = new Durations[] {
-                cuts(profile, 3, Load.CALM, 1000), cuts(profile, 10, Load.CALM, 300), cuts(profile, 100, Load.CALM, 40)
+                powerCuts(profile, 3, Load.CALM, 1000),
+                powerCuts(profile, 10, Load.CALM, 300),
+                powerCuts(profile, 100, Load.CALM, 40)
             };
-            Durations busy = cuts(profile, 3, Load.ALL_BUSY, 200);
+            Durations busy = powerCuts(profile, 3, Load.ALL_BUSY, 200);
             Observed[] calm = new Observed[] {
                 observed(profile, 3, Load.CALM, 0.01, 10),
                 observed(profile, 10, Load.CALM, 0.01, 10),
@@ -189,9 +192,9 @@ public final class SimulationTables {
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s, %s | %.1f | %,.0f | %.0f / %.0f / %.0f | %,.0f / %,.0f / %,.0f |%n",
                     profile.isChosen() ? "**" + profile.name() + "**" : profile.name(),
-                    three(times[0]),
-                    three(times[1]),
-                    three(times[2]),
+                    quantiles(times[0]),
+                    quantiles(times[1]),
+                    quantiles(times[2]),
                     millis(busy.quantile(0.5)),
                     millis(busy.quantile(1)),
                     stressed.falseDeaths() / stressed.hours(),
@@ -206,7 +209,7 @@ public final class SimulationTables {
         return table.toString();
     }
 
-    private static Durations cuts(Profile profile, int size, Load load, int runs) {
+    private static Durations powerCuts(Profile profile, int size, Load load, int runs) {
         return new Detection(size, profile.parameters(), LOSS, load, Detection.Fault.POWER_CUT).measure(runs, SEED);
     }
 
@@ -230,7 +233,7 @@ public final class SimulationTables {
         return table.toString();
     }
 
-    private static String words(Load load) {
+    private static String describe(Load load) {
         return switch (load) {
             case CALM -> "none";
             case BUSY -> "some busy";
@@ -238,7 +241,7 @@ public final class SimulationTables {
         };
     }
 
-    private static String three(Durations times) {
+    private static String quantiles(Durations times) {
         return millis(times.quantile(0.5)) + ", " + millis(times.quantile(0.99)) + ", " + millis(times.quantile(1));
     }
 

@@ -2,7 +2,7 @@ package dev.metallbj.memberlist.simulation;
 
 import java.util.Arrays;
 
-/** Packets and bytes, of all and by member. Bytes count with the headers of IP and UDP or TCP. */
+/** Counts packets and bytes, including IP, UDP and TCP headers. */
 final class Traffic {
     private static final int HEADERS = 28;
 
@@ -20,7 +20,6 @@ final class Traffic {
         this.packets = packets;
     }
 
-    /** @param payload in bytes */
     void count(int from, int to, int payload) {
         packets++;
         sent[from] += payload + HEADERS;
@@ -35,7 +34,7 @@ final class Traffic {
         return Arrays.stream(sent).sum();
     }
 
-    /** Of the member that sent or received most. */
+    /** Returns the most bytes that one member sent or received. */
     long mostBytes() {
         long most = 0;
         for (int i = 0; i < sent.length; i++) {

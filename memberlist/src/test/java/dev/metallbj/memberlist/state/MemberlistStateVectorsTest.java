@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What news changes, step by step, against the original's state machine. */
+/** Compares the effect of each update with hashicorp/memberlist's state machine. */
 final class MemberlistStateVectorsTest {
     private static final Endpoint SENDER = new Endpoint(InetAddress.ofLiteral("192.0.2.200"), 7946);
     private static final long LONG_AGO = -1;
@@ -32,10 +32,10 @@ final class MemberlistStateVectorsTest {
     private long now;
 
     @Test
-    void newsChangesWhatItChangesInTheOriginal() {
+    void updatesHaveTheSameEffectAsInHashicorpMemberlist() {
         for (JsonNode c : VectorCases.of("memberlist-state.json")) {
             now = 0;
-            Membership membership = new Membership(self(), original(), meta -> false, 0, new Random(1), now);
+            Membership membership = new Membership(self(), hashicorpParameters(), meta -> false, 0, new Random(1), now);
             membership.queue().removeAll();
             int number = 0;
             for (JsonNode step : c.get("steps")) {
@@ -54,8 +54,8 @@ final class MemberlistStateVectorsTest {
         return new Self(me.get("name").asText(), endpoint, meta, VectorMessages.versions(me.get("vsn")));
     }
 
-    /** The original does not follow the versions of those it joins. */
-    private static Parameters original() {
+    /** Returns the LAN parameters without version adoption, which hashicorp/memberlist lacks. */
+    private static Parameters hashicorpParameters() {
         Parameters lan = Parameters.LAN;
         return new Parameters(
                 lan.tcpTimeout(),
@@ -117,7 +117,7 @@ final class MemberlistStateVectorsTest {
         };
     }
 
-    /** The bytes beside the message say the same. */
+    /** Delivers a message, after checking that the vector's bytes decode to it. */
     private List<Output> received(Membership membership, Message message, JsonNode step) {
         byte[] wire = HexFormat.of().parseHex(step.get("wire").asText());
         assertEquals(

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Defaults, formulas and the broadcast queue against the original's. */
+/** Compares the defaults, the formulas and the broadcast queue with those of hashicorp/memberlist. */
 final class MemberlistTablesVectorsTest {
     private static final double NANOS_PER_MILLI = 1e6;
 
     @Test
-    void defaults() {
+    void defaultsMatch() {
         JsonNode defaults = table("defaults");
         assertDefaults(defaults.get("lan"), Parameters.LAN);
         assertDefaults(defaults.get("wan"), Parameters.WAN);
@@ -44,7 +44,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     @Test
-    void suspicionTimes() {
+    void suspicionTimeoutsMatch() {
         for (JsonNode c : table("suspicion")) {
             Suspicion suspicion =
                     Suspicion.of("accuser 0", parameters(c), false, c.get("n").asInt(), 0, Silence.TOTAL);
@@ -82,7 +82,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     @Test
-    void retransmitLimit() {
+    void retransmitLimitsMatch() {
         for (JsonNode c : table("retransmitLimit")) {
             int limit =
                     GroupSize.retransmitLimit(c.get("mult").asInt(), c.get("n").asInt());
@@ -91,7 +91,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     @Test
-    void pushPullInterval() {
+    void pushPullIntervalsMatch() {
         for (JsonNode c : table("pushPullScale")) {
             int nodes = c.get("n").asInt();
             assertMillis(c.get("lan_ms"), GroupSize.pushPullInterval(Parameters.LAN.pushPullInterval(), nodes));
@@ -100,7 +100,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     @Test
-    void awareness() {
+    void awarenessScoresMatch() {
         long second = Duration.ofSeconds(1).toNanos();
         for (JsonNode c : table("awareness")) {
             Awareness awareness = new Awareness(c.get("max").asInt());
@@ -113,7 +113,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     @Test
-    void broadcastQueue() {
+    void broadcastOrderMatches() {
         for (JsonNode c : table("broadcastQueue")) {
             BroadcastQueue queue = new BroadcastQueue(c.get("retransmitMult").asInt());
             for (JsonNode step : c.get("steps")) {
@@ -133,7 +133,7 @@ final class MemberlistTablesVectorsTest {
         }
     }
 
-    /** A message of the given length that carries its number. */
+    /** Returns a message of the given length that starts with its number. */
     private static byte[] numbered(int number, int length) {
         return ByteBuffer.allocate(length).putInt(number).array();
     }

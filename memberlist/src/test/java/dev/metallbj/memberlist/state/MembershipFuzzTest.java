@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Well-formed but hostile or senseless messages in any order; {@code -Dfuzz.inputs=N} sets how many. */
+/** Feeds well-formed but arbitrary messages to the state machine; {@code -Dfuzz.inputs=N} sets how many. */
 final class MembershipFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 50_000);
     private static final long SEED = Long.getLong("fuzz.seed", 2002);
@@ -34,14 +34,14 @@ final class MembershipFuzzTest {
     private long now;
 
     @Test
-    void nothingThatAPeerSaysDoesHarm() {
+    void arbitraryMessagesPreserveTheInvariants() {
         Self self = new Self("me", new Endpoint(InetAddress.ofLiteral("192.0.2.1"), 7946), OURS, Versions.MEMBERLIST);
         Membership membership = new Membership(self, Parameters.FAST, OURS::equals, 0, random, 0);
         int joins = 0;
         int deaths = 0;
         for (int i = 0; i < INPUTS; i++) {
             now += random.nextLong(Duration.ofMillis(20).toNanos());
-            Input input = membership.wakeAt() <= now ? new Input.Tick() : anything();
+            Input input = membership.wakeAt() <= now ? new Input.Tick() : randomInput();
             for (Output output : membership.step(now, input)) {
                 check(output);
                 joins += output instanceof Output.Joined ? 1 : 0;
@@ -78,7 +78,7 @@ final class MembershipFuzzTest {
                 membership.localState(false).nodes().size());
     }
 
-    private Input anything() {
+    private Input randomInput() {
         return switch (random.nextInt(12)) {
             case 0 -> new Input.StreamConnected(number());
             case 1 -> new Input.StreamRefused(number());
@@ -118,7 +118,7 @@ final class MembershipFuzzTest {
         return names[random.nextInt(names.length)];
     }
 
-    /** Mostly small, so that the nodes go on changing. */
+    /** Returns mostly small numbers, so that updates keep taking effect. */
     private long number() {
         return random.nextInt(20) == 0
                 ? NUMBERS[random.nextInt(NUMBERS.length)]

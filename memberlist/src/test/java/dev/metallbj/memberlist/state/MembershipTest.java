@@ -23,7 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** One node's state machine, step by step: what goes in, what comes out. */
+/** Tests the inputs and outputs of one node's state machine. */
 final class MembershipTest {
     private static final Bytes OURS = Bytes.of(new byte[] {'M'});
     private static final Endpoint ME = endpoint("192.0.2.1");
@@ -34,7 +34,7 @@ final class MembershipTest {
     private long now;
 
     @Test
-    void answersAPingToWhomItSays() {
+    void acksAPingToItsReplyAddress() {
         Endpoint stranger = endpoint("192.0.2.99");
         Message.Ping ping = new Message.Ping(7, "me", new ReplyTo(Bytes.of(OTHER.address()), 7946, "other"));
         assertEquals(List.of(new Message.Ack(7, Bytes.EMPTY)), sentTo(OTHER, receive(stranger, ping)));
@@ -48,7 +48,7 @@ final class MembershipTest {
     }
 
     @Test
-    void relaysThePingAndItsAnswer() {
+    void relaysAnIndirectPingAndItsAck() {
         Message.IndirectPing request = new Message.IndirectPing(
                 50,
                 Bytes.of(OTHER.address()),
@@ -67,7 +67,7 @@ final class MembershipTest {
     }
 
     @Test
-    void reportsThatTheTargetIsSilent() {
+    void sendsANackIfTheTargetDoesNotRespond() {
         Message.IndirectPing request =
                 new Message.IndirectPing(51, Bytes.of(OTHER.address()), 7946, "other", true, ReplyTo.SENDER);
         receive(PEER, request);
@@ -96,7 +96,7 @@ final class MembershipTest {
     }
 
     @Test
-    void anOriginalIsGivenItsUsualTime() {
+    void aHashicorpMemberGetsTheLanTimeouts() {
         join("peer", PEER, Bytes.EMPTY);
         assertFalse(isGone(runFor(Duration.ofSeconds(4)), "peer"));
         assertTrue(isGone(runFor(Duration.ofSeconds(8)), "peer"));
@@ -117,7 +117,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aRefusedConnectionIsDeathOnlyWhereOneWasAccepted() {
+    void aRefusedConnectionMeansDeathOnlyAfterAnAcceptedOne() {
         join("peer", PEER, OURS);
         List<Output> soon = runFor(Duration.ofMillis(250), Kernel.REFUSES);
         assertFalse(isGone(soon, "peer"), "a firewall refuses too");
@@ -131,7 +131,7 @@ final class MembershipTest {
     }
 
     @Test
-    void anOwnStallIsNobodysFault() {
+    void aLocalPauseDoesNotDeclareAPeerDead() {
         join("peer", PEER, OURS);
         runFor(Duration.ofMillis(150));
         now += Duration.ofSeconds(5).toNanos();
@@ -139,12 +139,12 @@ final class MembershipTest {
         assertFalse(isGone(outputs, "peer"));
         assertTrue(outputs.stream()
                 .anyMatch(o -> o instanceof Output.Noted(Note note, String node) && note == Note.STALLED));
-        assertFalse(isGone(runFor(Duration.ofMillis(100)), "peer"), "it gets the time back");
+        assertFalse(isGone(runFor(Duration.ofMillis(100)), "peer"), "the pause extends the timeout");
         assertTrue(isGone(runFor(Duration.ofMillis(700)), "peer"));
     }
 
     @Test
-    void hearsayAloneBuriesNobodyQuickly() {
+    void aSecondHandSuspicionDoesNotExpireQuickly() {
         join("peer", PEER, OURS);
         join("other", OTHER, OURS);
         receive(OTHER, new Message.Suspect(1, "peer", "other"));
@@ -152,27 +152,27 @@ final class MembershipTest {
     }
 
     @Test
-    void whoWouldSucceedLooksItself() {
+    void aSuccessorRechecksASuspectImmediately() {
         join("peer", PEER, OURS);
         me.step(now, new Input.Successions(Set.of("peer")));
         List<Output> outputs = receive(OTHER, new Message.Suspect(1, "peer", "other"));
-        assertTrue(sentTo(PEER, outputs).stream().anyMatch(m -> m instanceof Message.Ping), "no look at once");
+        assertTrue(sentTo(PEER, outputs).stream().anyMatch(m -> m instanceof Message.Ping), "no immediate recheck");
         assertTrue(outputs.stream().anyMatch(o -> o instanceof Output.PingByStream));
     }
 
     @Test
-    void aMemberThatJustAnsweredIsNotBuriedByOthers() {
+    void aDeadMessageAboutAMemberThatJustAckedIsDoubted() {
         join("peer", PEER, OURS);
         join("other", OTHER, OURS);
         runFor(Duration.ofMillis(400), Kernel.LIVES);
         List<Output> outputs = receive(OTHER, new Message.Dead(1, "peer", "other"));
         assertFalse(isGone(outputs, "peer"));
         assertTrue(outputs.contains(new Output.Noted(Note.DOUBTED, "peer")));
-        assertTrue(isGone(receive(OTHER, new Message.Dead(1, "peer", "peer")), "peer"), "leaving is believed");
+        assertTrue(isGone(receive(OTHER, new Message.Dead(1, "peer", "peer")), "peer"), "a leave is accepted");
     }
 
     @Test
-    void podsThatAreNoMembersAreTriedAgainAndAgain() {
+    void missingPeersAreRetriedUntilTheyJoin() {
         me.step(now, new Input.Peers(Map.of("me", ME.address(), "peer", PEER.address())));
         List<Output> outputs = runFor(Duration.ofMillis(2100));
         List<Output> tries =
@@ -188,7 +188,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aDeadNodeMayMoveWhenTheListSaysSo() {
+    void aDeadNodeMayMoveToItsListedAddress() {
         join("peer", PEER, OURS);
         receive(OTHER, new Message.Dead(1, "peer", "other"));
         List<Output> refused = receive(OTHER, alive("peer", OTHER, OURS, 9));
@@ -199,7 +199,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aNewcomerFollowsTheVersionsOfTheGroup() {
+    void aNewMemberAdoptsTheGroupsVersions() {
         Versions serf = new Versions(1, 5, 2, 2, 5, 5);
         NodeState remote =
                 new NodeState("serf", Bytes.of(PEER.address()), 7946, Bytes.EMPTY, 3, MemberStatus.ALIVE, serf);
@@ -211,7 +211,7 @@ final class MembershipTest {
     }
 
     @Test
-    void nonsenseIsIgnored() {
+    void invalidAliveMessagesAreIgnored() {
         Message.Alive noAddress = new Message.Alive(1, "x", Bytes.of(new byte[3]), 1, Bytes.EMPTY, Versions.MEMBERLIST);
         Message.Alive noName = new Message.Alive(1, "", Bytes.of(PEER.address()), 1, Bytes.EMPTY, Versions.MEMBERLIST);
         Message.Alive longMeta =
@@ -223,7 +223,7 @@ final class MembershipTest {
     }
 
     @Test
-    void theHighestIncarnationCannotBeContradicted() {
+    void theMaximumIncarnationCannotBeRefuted() {
         receive(PEER, new Message.Suspect(0xffff_ffffL, "me", "peer"));
         assertEquals(1, me.members().getFirst().incarnation());
         receive(PEER, new Message.Suspect(0xffff_fffeL, "me", "peer"));
@@ -231,7 +231,7 @@ final class MembershipTest {
     }
 
     @Test
-    void leavingIsDoneWhenItWasSent() {
+    void aLeaveCompletesOnceItIsBroadcast() {
         join("peer", PEER, OURS);
         List<Output> outputs = new ArrayList<>(me.step(now, new Input.Leave()));
         assertFalse(outputs.contains(new Output.LeaveSent()));
@@ -239,11 +239,11 @@ final class MembershipTest {
         assertEquals(1, outputs.stream().filter(new Output.LeaveSent()::equals).count());
         assertTrue(sentTo(PEER, outputs).contains(new Message.Dead(1, "me", "me")));
         Membership alone = membership(Parameters.FAST);
-        assertTrue(alone.step(0, new Input.Leave()).contains(new Output.LeaveSent()), "nobody to tell");
+        assertTrue(alone.step(0, new Input.Leave()).contains(new Output.LeaveSent()), "there is no member to notify");
     }
 
     @Test
-    void whoLeavesDoesNotComeBackWithNewMetadata() {
+    void aMetadataChangeDoesNotUndoALeave() {
         join("peer", PEER, OURS);
         me.step(now, new Input.Leave());
         me.step(now, new Input.MetaChanged(Bytes.of(new byte[] {'M', 2})));
@@ -252,15 +252,15 @@ final class MembershipTest {
         assertFalse(me.self().isLive());
     }
 
-    /** How the machine of a pinged member behaves. */
+    /** How a probed member's host responds. */
     private enum Kernel {
-        /** Answers nothing. */
+        /** The host does not respond. */
         SILENT,
         /** The process is paused. */
         ACCEPTS,
         /** The process is gone. */
         REFUSES,
-        /** All is well. */
+        /** The process acks pings. */
         LIVES
     }
 

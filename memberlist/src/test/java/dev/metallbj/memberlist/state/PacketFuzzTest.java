@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Hostile packets, from the wire into the state machine; {@code -Dfuzz.inputs=N} sets how many mutations. */
+/** Feeds mutated packets through the decoders to the state machine; {@code -Dfuzz.inputs=N} sets how many. */
 final class PacketFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 50_000);
     private static final long SEED = Long.getLong("fuzz.seed", 1400);
@@ -40,7 +40,7 @@ final class PacketFuzzTest {
     private long now;
 
     @Test
-    void mutatedPacketsDoNoHarm() {
+    void mutatedPacketsPreserveTheInvariants() {
         Mutations mutations = new Mutations(random);
         List<byte[]> datagrams = Mutations.datagrams();
         List<byte[]> streams = Mutations.streams();
@@ -63,12 +63,11 @@ final class PacketFuzzTest {
             }
         }
         assertTrue(most > 5 && most <= NodeTable.MAX_UNLISTED / ProbeGroup.BYTES_EACH, most + " members");
-        answersStill();
+        assertStillAcks();
     }
 
-    /** Each form that the specification names, one by one. */
     @Test
-    void namedFormsDoNoHarm() {
+    void knownMalformedPacketsPreserveTheInvariants() {
         byte[] ping = MessageEncoder.encode(new Message.Ping(7, "me", ReplyTo.SENDER));
         byte[] alive = alive("peer", 5);
         List<byte[]> forms = new ArrayList<>();
@@ -79,11 +78,11 @@ final class PacketFuzzTest {
         for (int depth = 1; depth < 40; depth++) {
             forms.add(Mutations.nested(ping, depth));
         }
-        // Lying lengths: raw32, map32, array32, bin32, ext32 of 4 GiB, each in the place of a message's map.
+        // A raw32, map32, array32, bin32 and ext32 with a false length of 4 GiB, in place of the message's map.
         for (String head : List.of("dbffffffff", "dfffffffff", "ddffffffff", "c6ffffffff", "c9ffffffff00", "82a5")) {
             forms.add(HexFormat.of().parseHex("04" + head));
         }
-        // Duplicate keys, NaN for a number, a float, a text for a number, nil for a name, an empty name.
+        // Duplicate keys; NaN, a float and a string as a number; nil as a name; and an empty name.
         forms.add(HexFormat.of().parseHex("0082a55365714e6f01a55365714e6f02"));
         forms.add(HexFormat.of().parseHex("0081a55365714e6fcb7ff8000000000000"));
         forms.add(HexFormat.of().parseHex("0081a55365714e6fca3f800000"));
@@ -100,7 +99,7 @@ final class PacketFuzzTest {
             membership.step(now, new Input.Tick());
         }
         assertTrue(membership.members().size() <= 2, () -> membership.members().toString());
-        answersStill();
+        assertStillAcks();
     }
 
     @Test
@@ -135,7 +134,7 @@ final class PacketFuzzTest {
         }
     }
 
-    private void answersStill() {
+    private void assertStillAcks() {
         Message.Ping ping = new Message.Ping(7, "me", ReplyTo.SENDER);
         List<Output> outputs = membership.step(now, new Input.Received(PEER, ping));
         assertTrue(outputs.stream().anyMatch(o -> o instanceof Output.Send), outputs::toString);

@@ -25,9 +25,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Members that somebody has invented, as anybody can without a key, beside those that are listed. */
+/** Checks that forged members, which any host can create without a key, do not harm the listed ones. */
 final class StrangersTest {
-    private static final int INVENTED = 50_000;
+    private static final int FORGED_MEMBERS = 50_000;
     private static final Bytes OURS = Bytes.of(new byte[] {'M'});
     private static final Endpoint ME = endpoint("192.0.2.1");
     private static final Endpoint PEER = endpoint("192.0.2.2");
@@ -37,21 +37,21 @@ final class StrangersTest {
     private static final Input NODES = new Input.Nodes(Set.of("me", "peer", "other", LATE));
 
     private final Membership me = membership();
-    /** Those that answer pings, by UDP and TCP. */
+    /** The endpoints that ack pings over UDP and TCP. */
     private final Set<Endpoint> alive = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
 
     private long now;
 
     @Test
-    void fewAreTakenAndNoNodeIsRefused() {
+    void unknownMembersAreLimitedAndListedNodesAccepted() {
         step(NODES);
         join("peer", PEER);
-        inventByGossip();
-        inventByExchange();
-        assertFew();
+        forgeByGossip();
+        forgeByPushPull();
+        assertUnknownMembersLimited();
         int bytes = MessageEncoder.encode(me.localState(false)).length;
-        assertTrue(bytes < 1.2 * NodeTable.MAX_STRANGERS, bytes + " bytes for whom this node exchanges with");
-        assertTrue(me.queued() <= 2 + strangers(), me.queued() + " pieces of news");
+        assertTrue(bytes < 1.2 * NodeTable.MAX_STRANGERS, bytes + " bytes in a push/pull");
+        assertTrue(me.queued() <= 2 + unknownMembers(), me.queued() + " queued broadcasts");
         for (Member stranger : me.members()) {
             receive(new Message.Alive(
                     2,
@@ -62,56 +62,56 @@ final class StrangersTest {
                     Versions.MEMBERLIST));
         }
         bytes = MessageEncoder.encode(me.localState(false)).length;
-        assertTrue(bytes < 1.2 * NodeTable.MAX_STRANGERS, bytes + " bytes after they have said more about themselves");
+        assertTrue(bytes < 1.2 * NodeTable.MAX_STRANGERS, bytes + " bytes after their metadata grew");
         assertTrue(joined(join(LATE, OTHER), LATE));
     }
 
     @Test
-    void aGroupWithoutAListIsBoundedToo() {
+    void membersAreLimitedWithoutANodeList() {
         for (int i = 0; i < 1_000; i++) {
             receive(alive("member-" + i, endpoint(i), OURS, Versions.MEMBERLIST));
         }
         assertEquals(1_001, me.members().size());
-        inventByGossip();
-        inventByExchange();
+        forgeByGossip();
+        forgeByPushPull();
         assertTrue(me.members().size() < 2_000);
         step(new Input.Peers(Map.of(LATE, OTHER.address())));
         assertTrue(joined(join(LATE, OTHER), LATE), "it is listed");
     }
 
     @Test
-    void strangersAreToldApartWhenTheNodesBecomeKnown() {
-        inventByGossip();
+    void unknownMembersAreSeparatedWhenTheNodeListArrives() {
+        forgeByGossip();
         assertFalse(joined(join(LATE, PEER), LATE), "no room is left");
         step(NODES);
-        assertFew();
-        assertEquals(1, me.members().size() - strangers());
+        assertUnknownMembersLimited();
+        assertEquals(1, me.members().size() - unknownMembers());
         assertTrue(joined(join(LATE, PEER), LATE));
     }
 
     @Test
-    void aStrangerWhoseNodeIsSeenLaterIsAMember() {
+    void anUnknownMemberIsPromotedWhenItIsListed() {
         step(new Input.Nodes(Set.of("me")));
         join("peer", PEER);
-        assertEquals(1, strangers());
+        assertEquals(1, unknownMembers());
         assertTrue(joined(step(NODES), "peer"));
-        assertEquals(0, strangers());
+        assertEquals(0, unknownMembers());
         assertEquals(List.of(), step(NODES));
         step(new Input.Nodes(Set.of("me")));
-        assertEquals(0, strangers(), "it runs on");
+        assertEquals(0, unknownMembers(), "a delisted member may still be running");
     }
 
     @Test
-    void nobodyDiesLaterBecauseOfThem() {
+    void forgedMembersDoNotDelayFailureDetection() {
         StrangersTest quiet = new StrangersTest();
         quiet.setUp();
-        long without = quiet.timeToBuryPeer();
+        long without = quiet.timeToDetectPeerFailure();
         setUp();
-        inventByGossip();
+        forgeByGossip();
         runFor(Duration.ofSeconds(20));
         assertEquals(0, me.awarenessScore(), "their silence is not this node's fault");
-        long with = timeToBuryPeer();
-        System.out.println("dead after " + with + " ms among invented members, " + without + " ms without");
+        long with = timeToDetectPeerFailure();
+        System.out.println("dead after " + with + " ms with forged members, " + without + " ms without");
         assertTrue(with < 2 * without && with < 700, with + " ms instead of " + without);
     }
 
@@ -122,7 +122,7 @@ final class StrangersTest {
         join("other", OTHER);
     }
 
-    private long timeToBuryPeer() {
+    private long timeToDetectPeerFailure() {
         runFor(Duration.ofSeconds(2));
         assertTrue(isMember("peer"));
         alive.remove(PEER);
@@ -133,23 +133,23 @@ final class StrangersTest {
         return (now - start) / 1_000_000;
     }
 
-    /** Somebody asks again and again, and his inventions never end. */
+    /** The sender pings constantly and keeps forging members. */
     @Test
-    void newsOfMembersIsNotUsedUp() {
+    void forgedMembersDoNotUseUpRetransmissions() {
         setUp();
         runFor(Duration.ofSeconds(2));
         receive(new Message.Dead(1, "other", "other"));
         for (int i = 0; i < 100; i++) {
-            receive(alive("invented-" + i, endpoint(i), OURS, Versions.MEMBERLIST));
+            receive(alive("forged-" + i, endpoint(i), OURS, Versions.MEMBERLIST));
             List<Output> outputs = receive(new Message.Ping(i, "me", ReplyTo.SENDER));
-            assertEquals(1, sentTo(SENDER, outputs).size(), "an ack, and no news");
+            assertEquals(1, sentTo(SENDER, outputs).size(), "an ack without broadcasts");
         }
         List<Message> heard = sentTo(PEER, runFor(Duration.ofMillis(50)));
         assertTrue(heard.contains(new Message.Dead(1, "other", "other")), heard::toString);
     }
 
     @Test
-    void whoTakesANodesNameFirstMustGiveItBack() {
+    void aListedNodeReclaimsItsNameFromAnImpostor() {
         step(NODES);
         receive(alive("peer", SENDER, Bytes.EMPTY, Versions.MEMBERLIST));
         step(new Input.Peers(Map.of("peer", PEER.address())));
@@ -160,14 +160,14 @@ final class StrangersTest {
         assertEquals(PEER, member("peer").endpoint());
     }
 
-    /** One member whose versions fit nobody's would have all exchanges refused. */
+    /** One member with incompatible versions could cause all push/pull syncs to be rejected. */
     @Test
-    void noStrangerPartsTheMembers() {
+    void incompatibleForgedMembersDoNotSplitTheGroup() {
         step(NODES);
         Versions alien = new Versions(5, 5, 5, 7, 7, 7);
-        receive(alive("invented", SENDER, Bytes.EMPTY, alien));
+        receive(alive("forged", SENDER, Bytes.EMPTY, alien));
         receive(alive(LATE, SENDER, Bytes.EMPTY, alien));
-        List<NodeState> group = List.of(state("invented", SENDER, alien), state("peer", PEER, Versions.MEMBERLIST));
+        List<NodeState> group = List.of(state("forged", SENDER, alien), state("peer", PEER, Versions.MEMBERLIST));
         List<Output> outputs =
                 step(new Input.Exchanged(new Message.PushPull(true, group, Bytes.EMPTY), Optional.of(PEER)));
         assertTrue(joined(outputs, "peer"), outputs::toString);
@@ -176,11 +176,11 @@ final class StrangersTest {
                 .allMatch(node -> node.versions().equals(Versions.MEMBERLIST)));
     }
 
-    /** In the moment before the nodes are known a newcomer follows whoever it meets first. */
+    /** Before the node names are known, a new member adopts the versions of the first node that it contacts. */
     @Test
-    void whoCameBeforeTheNodesWereKnownPartsNobodyEither() {
+    void incompatibleMembersAreRemovedWhenTheNodeListArrives() {
         Versions alien = new Versions(1, 5, 2, 7, 7, 7);
-        List<NodeState> group = List.of(state("invented", SENDER, alien), state(LATE, SENDER, alien));
+        List<NodeState> group = List.of(state("forged", SENDER, alien), state(LATE, SENDER, alien));
         step(new Input.Exchanged(new Message.PushPull(true, group, Bytes.EMPTY), Optional.empty()));
         assertEquals(alien, member("me").versions());
         step(NODES);
@@ -188,23 +188,23 @@ final class StrangersTest {
         assertTrue(joined(join("peer", PEER), "peer"));
         assertTrue(joined(join(LATE, OTHER), LATE), "its name was taken");
         receive(new Message.Alive(2, "peer", Bytes.of(PEER.address()), PEER.port(), Bytes.EMPTY, Versions.NONE));
-        assertEquals(Bytes.EMPTY, member("peer").meta(), "who sends no versions keeps them");
+        assertEquals(Bytes.EMPTY, member("peer").meta(), "an update without versions is accepted");
         assertEquals(Versions.MEMBERLIST, member("peer").versions());
     }
 
-    private void assertFew() {
-        assertTrue(strangers() > 100 && strangers() < 300, strangers() + " strangers");
+    private void assertUnknownMembersLimited() {
+        assertTrue(unknownMembers() > 100 && unknownMembers() < 300, unknownMembers() + " unknown members");
     }
 
-    private void inventByGossip() {
-        for (int i = 0; i < INVENTED; i++) {
+    private void forgeByGossip() {
+        for (int i = 0; i < FORGED_MEMBERS; i++) {
             now += 1_000;
-            receive(alive("invented-" + i, endpoint(i), OURS, Versions.MEMBERLIST));
+            receive(alive("forged-" + i, endpoint(i), OURS, Versions.MEMBERLIST));
         }
     }
 
-    private void inventByExchange() {
-        for (int from = 0; from < INVENTED; from += 1_000) {
+    private void forgeByPushPull() {
+        for (int from = 0; from < FORGED_MEMBERS; from += 1_000) {
             List<NodeState> nodes = IntStream.range(from, from + 1_000)
                     .mapToObj(i -> state("listed-" + i, endpoint(i), Versions.MEMBERLIST))
                     .toList();
@@ -272,7 +272,7 @@ final class StrangersTest {
                 .orElseThrow();
     }
 
-    private long strangers() {
+    private long unknownMembers() {
         return me.members().stream().filter(Member::isStranger).count();
     }
 

@@ -22,18 +22,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One member's state machine, told in lines: a command, and indented below it what came out, with the milliseconds since the start.
+ * Replays a scenario against one member's state machine. Each command is followed by its indented outputs, which start
+ * with the time in milliseconds.
  *
  * <pre>
- * hear alive NAME [INCARNATION] [original]     news by UDP; the address follows from the name's letter
+ * hear alive NAME [INCARNATION] [hashicorp]     a UDP update; the name's first letter selects the address
  * hear suspect NAME INCARNATION by OTHER
  * hear dead NAME INCARNATION by OTHER
  * exchange with NAME: NAME STATUS INCARNATION, ...
  * peers NAME ...                                listed peers
- * successor of NAME ...                        from whom this one would take over
+ * successor of NAME ...                        the members from which this one would take over
  * NAME answers | is paused | refuses | is silent
  * run N ms
- * stop N ms                                    this process does not run for so long
+ * stop N ms                                    pauses this process
  * leave
  * </pre>
  */
@@ -61,7 +62,7 @@ final class Transcript {
         me = new Membership(self, Parameters.FAST, OURS::equals, 0, new SplittableRandom(1), 0);
     }
 
-    /** The commands of a transcript with what comes out now. */
+    /** Runs a transcript's commands, and returns them with their current outputs. */
     static String replay(String transcript) {
         Transcript replayed = new Transcript();
         for (String line : transcript.lines().toList()) {
@@ -77,7 +78,7 @@ final class Transcript {
 
     private void command(String[] words) {
         switch (words[0]) {
-            case "hear" -> step(new Input.Received(endpoint("z"), news(words)));
+            case "hear" -> step(new Input.Received(endpoint("z"), parseUpdate(words)));
             case "exchange" -> exchange(words);
             case "peers" -> {
                 Map<String, InetAddress> peers = new TreeMap<>();
@@ -95,18 +96,18 @@ final class Transcript {
         }
     }
 
-    private static Message news(String[] words) {
+    private static Message parseUpdate(String[] words) {
         long incarnation = words.length > 3 ? Long.parseLong(words[3]) : 1;
         String name = words[2];
         return switch (words[1]) {
             case "alive" -> {
-                Bytes meta = words[words.length - 1].equals("original") ? Bytes.EMPTY : OURS;
+                Bytes meta = words[words.length - 1].equals("hashicorp") ? Bytes.EMPTY : OURS;
                 Bytes address = Bytes.of(endpoint(name).address());
                 yield new Message.Alive(incarnation, name, address, PORT, meta, Versions.MEMBERLIST);
             }
             case "suspect" -> new Message.Suspect(incarnation, name, words[5]);
             case "dead" -> new Message.Dead(incarnation, name, words[5]);
-            default -> throw new IllegalArgumentException("no such news: " + words[1]);
+            default -> throw new IllegalArgumentException("unknown update: " + words[1]);
         };
     }
 
@@ -180,19 +181,19 @@ final class Transcript {
             case Output.PingByStream(Endpoint to, Message.Ping ping, long giveUpAt) ->
                 name(to) + " <- by TCP: " + describe(ping);
             case Output.Exchange(Endpoint to, boolean join) ->
-                name(to) + " <- by TCP: exchange" + (join ? " to join" : "");
+                name(to) + " <- by TCP: push/pull" + (join ? " to join" : "");
             case Output.Joined(Member member) -> "JOINED " + member.name();
             case Output.Updated(Member member) -> "UPDATED " + member.name();
-            case Output.Told(Bytes content) -> "TOLD " + content.length() + " bytes";
+            case Output.Told(Bytes content) -> "MESSAGE " + content.length() + " bytes";
             case Output.Gone(Member member) ->
                 "GONE " + member.name() + ", " + member.status().name().toLowerCase(Locale.ROOT);
             case Output.NameConflict(Member known, InetAddress claimed) ->
                 "conflict: " + known.name() + " at " + Endpoint.text(claimed);
             case Output.ExchangeRefused(String reason) -> "exchange refused: " + reason;
             case Output.Refused(int count, String node) -> "refused: " + count + ", the last is " + node;
-            case Output.LeaveSent() -> "everybody was told";
+            case Output.LeaveSent() -> "leave sent";
             case Output.Noted(Note note, String node) -> "noted: " + note.name().toLowerCase(Locale.ROOT) + " " + node;
-            // One for each question, and of no consequence.
+            // There is one for each probe, and it has no effect.
             case Output.Answered answered -> "";
         };
     }
@@ -200,17 +201,18 @@ final class Transcript {
     private String describe(Message message) {
         return switch (message) {
             case Message.Ping ping -> "ping " + number(ping.sequence());
-            case Message.IndirectPing ping -> "please ping " + ping.node() + ", " + number(ping.sequence());
+            case Message.IndirectPing ping -> "indirect ping " + ping.node() + ", " + number(ping.sequence());
             case Message.Ack ack -> "ack " + number(ack.sequence());
             case Message.Nack nack -> "nack " + number(nack.sequence());
-            case Message.Suspect news -> "suspect " + news.node() + " " + news.incarnation() + " by " + news.from();
-            case Message.Dead news -> "dead " + news.node() + " " + news.incarnation() + " by " + news.from();
-            case Message.Alive news -> "alive " + news.node() + " " + news.incarnation();
+            case Message.Suspect update ->
+                "suspect " + update.node() + " " + update.incarnation() + " by " + update.from();
+            case Message.Dead update -> "dead " + update.node() + " " + update.incarnation() + " by " + update.from();
+            case Message.Alive update -> "alive " + update.node() + " " + update.incarnation();
             default -> message.toString();
         };
     }
 
-    /** Questions are numbered as they appear. */
+    /** Numbers the pings in order of appearance. */
     private String number(long sequence) {
         return "#" + numbers.computeIfAbsent(sequence, s -> numbers.size() + 1);
     }

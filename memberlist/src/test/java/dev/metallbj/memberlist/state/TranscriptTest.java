@@ -10,13 +10,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The important stories, to read; {@code -Dtranscripts.write=true} writes them anew, to be read again before they are committed. */
+/**
+ * Replays the scenario transcripts. {@code -Dtranscripts.write=true} regenerates them; review the changes before you
+ * commit them.
+ */
 final class TranscriptTest {
-    private static final Path FOLDER = Path.of("src/test/resources/transcripts");
+    private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");
 
     @TestFactory
-    List<DynamicTest> storiesGoAsTheyAreTold() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+    List<DynamicTest> scenariosMatchTheirTranscripts() throws IOException {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted()
                     .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)))
                     .toList();
@@ -24,12 +27,12 @@ final class TranscriptTest {
     }
 
     private static void check(Path file) throws IOException {
-        String told = Files.readString(file);
-        String now = Transcript.replay(told);
+        String expected = Files.readString(file);
+        String actual = Transcript.replay(expected);
         if (Boolean.getBoolean("transcripts.write")) {
-            Files.writeString(file, now);
+            Files.writeString(file, actual);
         } else {
-            assertEquals(told, now);
+            assertEquals(expected, actual);
         }
     }
 }

@@ -11,14 +11,14 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** UDP packets: envelopes, and what is refused. Bytes in hex were written by hand. */
+/** Tests the envelopes of UDP packets, and the rejection of invalid ones. */
 final class DatagramTest {
     private static final HexFormat HEX = HexFormat.of();
 
     private final DatagramDecoder plain = new DatagramDecoder(Encryption.OFF);
 
     @Test
-    void pingByHand() {
+    void aPingHasTheExpectedBytes() {
         byte[] packet =
                 HEX.parseHex("00" + "82" + "a4" + hex("Node") + "a2" + hex("n1") + "a5" + hex("SeqNo") + "cd0102");
         Message.Ping ping = new Message.Ping(0x102, "n1", ReplyTo.SENDER);
@@ -27,7 +27,7 @@ final class DatagramTest {
     }
 
     @Test
-    void everyMessageInEveryEnvelope() {
+    void everyMessageRoundTripsInEveryEnvelope() {
         List<byte[]> parts = Samples.GOSSIP.stream().map(MessageEncoder::encode).toList();
         int nonce = 0;
         for (Encryption encryption : List.of(Encryption.OFF, Samples.encryption())) {
@@ -42,7 +42,7 @@ final class DatagramTest {
                     int bytes = parts.stream()
                             .mapToInt(p -> p.length + DatagramEncoder.partOverhead())
                             .sum();
-                    assertTrue(packet.length <= bytes + encoder.overhead(), "the overhead is announced too small");
+                    assertTrue(packet.length <= bytes + encoder.overhead(), "the declared overhead is too small");
                 }
             }
         }
@@ -85,7 +85,7 @@ final class DatagramTest {
     }
 
     @Test
-    void oneBombIsBounded() {
+    void aDecompressionBombIsRejected() {
         byte[] bomb = new Compression().wrap(new byte[10 << 20]);
         assertTrue(bomb.length < 65_535, "not a bomb: " + bomb.length);
         assertEquals(
@@ -94,7 +94,7 @@ final class DatagramTest {
     }
 
     @Test
-    void manyBombsShareOneBound() {
+    void compressedPartsShareOneLimit() {
         byte[] user = new byte[60_000];
         user[0] = MessageType.USER;
         byte[] bomb = new Compression().wrap(user);
@@ -118,7 +118,7 @@ final class DatagramTest {
     }
 
     @Test
-    void aNameMustBeText() {
+    void aNameMustBeValidUtf8() {
         byte[] packet = HEX.parseHex("00" + "81" + "a4" + hex("Node") + "a2" + "c3" + "28");
         assertEquals(
                 List.of(DropReason.NOT_TEXT),
@@ -126,7 +126,7 @@ final class DatagramTest {
     }
 
     @Test
-    void shortVersionsAreRefused() {
+    void shortVersionsAreRejected() {
         byte[] packet = HEX.parseHex("04" + "81" + "a3" + hex("Vsn") + "a3" + "010502");
         assertEquals(
                 List.of(DropReason.BAD_VERSIONS),
@@ -134,7 +134,7 @@ final class DatagramTest {
     }
 
     @Test
-    void lyingCountsEndWithTheBytes() {
+    void excessiveCountsAreRejectedAsTruncated() {
         for (String value : List.of("dfffffffff", "ddffffffff", "ddffffffffddffffffff", "c9ffffffff01", "dc0002c0")) {
             byte[] packet = HEX.parseHex("00" + "81" + "a1" + hex("x") + value);
             assertEquals(
@@ -161,7 +161,7 @@ final class DatagramTest {
     }
 
     @Test
-    void withAKeyPlainPacketsAreRefused() {
+    void unencryptedPacketsAreRejectedIfAKeyIsSet() {
         DatagramDecoder secret = new DatagramDecoder(Samples.encryption());
         byte[] packet = MessageEncoder.encode(Samples.ALIVE);
         assertEquals(

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The key of the group. */
+/** Tests the gossip key and the cipher. */
 final class GossipKeyTest {
     @Test
-    void otherLengthsAreNoAesKeys() {
+    void rejectsAnInvalidKeyLength() {
         assertThrows(IllegalArgumentException.class, () -> GossipKey.of(new byte[31]));
     }
 
@@ -21,7 +21,7 @@ final class GossipKeyTest {
 
     /** AES-GCM test case 2 of the GCM specification (McGrew, Viega): key, nonce and 16 plain bytes are all zero. */
     @Test
-    void sealsAsSpecified() {
+    void encryptionMatchesTheGcmTestVector() {
         byte[] sealed = new PacketCipher(GossipKey.of(new byte[16])).seal(new byte[12], new byte[0], new byte[16]);
         byte[] expected = HexFormat.of()
                 .parseHex("01" + "00".repeat(12) + "0388dace60b6a392f328c2b971b2fe78"

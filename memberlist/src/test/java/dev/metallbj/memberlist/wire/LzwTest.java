@@ -9,13 +9,13 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** LZW there and back, and codes by hand. */
+/** Tests LZW round trips, a known code sequence and the output limit. */
 final class LzwTest {
     private final LzwEncoder encoder = new LzwEncoder();
     private final LzwDecoder decoder = new LzwDecoder();
 
     @Test
-    void byHand() throws Malformed {
+    void decodesAKnownCodeSequence() throws Malformed {
         // Nine bits each, low bits first: 256 (clear), 'a', 'b', 258 ("ab"), 257 (end).
         byte[] compressed = HexFormat.of().parseHex("00c388111810");
         ByteWriter plain = new ByteWriter();
@@ -24,7 +24,7 @@ final class LzwTest {
     }
 
     @Test
-    void thereAndBack() throws Malformed {
+    void randomDataRoundTrips() throws Malformed {
         Random random = new Random(1400);
         for (int round = 0; round < 300; round++) {
             byte[] plain = new byte[random.nextInt(12_000)];
@@ -41,7 +41,7 @@ final class LzwTest {
     }
 
     @Test
-    void theBoundHolds() {
+    void enforcesTheOutputLimit() {
         ByteWriter compressed = new ByteWriter();
         encoder.compress(new byte[1_000_000], compressed);
         ByteWriter small = new ByteWriter(999_999);

@@ -8,10 +8,10 @@ import dev.metallbj.memberlist.VectorCases;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** LZW against the output of Go's compress/lzw. */
+/** Compares LZW with the output of Go's compress/lzw. */
 final class LzwVectorsTest {
     private static final HexFormat HEX = HexFormat.of();
-    private static final int CLEAR = 256; // of 9 bits, as all codes at the beginning
+    private static final int CLEAR = 256; // 9 bits wide, like all initial codes
 
     private final LzwDecoder decoder = new LzwDecoder();
     private final LzwEncoder encoder = new LzwEncoder();
@@ -38,14 +38,14 @@ final class LzwVectorsTest {
         int compared = 0;
         for (JsonNode c : VectorCases.of("lzw.json")) {
             String theirs = c.get("compressed").asText();
-            if (!c.has("error") && beginsAsAnEncoder(HEX.parseHex(theirs))) {
+            if (!c.has("error") && isEncoderOutput(HEX.parseHex(theirs))) {
                 ByteWriter compressed = new ByteWriter();
                 encoder.compress(HEX.parseHex(c.get("plain").asText()), compressed);
                 String ours = HEX.formatHex(compressed.toArray());
                 ByteWriter plain = new ByteWriter();
                 decompress(compressed.toArray(), plain, c);
                 assertEquals(c.get("plain").asText(), HEX.formatHex(plain.toArray()), id(c));
-                // What follows the end code in a vector made by hand is no part of it.
+                // A constructed vector may have extra bytes after the end code.
                 assertEquals(theirs.substring(0, Math.min(ours.length(), theirs.length())), ours, id(c));
                 compared++;
             }
@@ -53,8 +53,8 @@ final class LzwVectorsTest {
         System.out.println("lzw.json: " + compared + " cases are what an encoder writes");
     }
 
-    /** With one clear code; what begins otherwise is valid, but made by hand. */
-    private static boolean beginsAsAnEncoder(byte[] compressed) {
+    /** Returns whether the stream starts with exactly one clear code. Other streams are valid, but constructed. */
+    private static boolean isEncoderOutput(byte[] compressed) {
         int codes = compressed.length < 3
                 ? 0
                 : compressed[0] & 0xff | (compressed[1] & 0xff) << 8 | (compressed[2] & 0xff) << 16;

@@ -3,15 +3,15 @@ package dev.metallbj.memberlist.wire;
 import dev.metallbj.memberlist.VectorCases;
 import org.junit.jupiter.api.Test;
 
-/** Traffic between originals: we read it as they do, and write it bit for bit. */
+/** Decodes captured hashicorp/memberlist traffic, and encodes it again bit for bit. */
 final class MemberlistCapturesVectorsTest {
     @Test
-    void readsWhatOriginalsSend() {
+    void decodesCapturedTraffic() {
         VectorCases.of("memberlist-captures.json").forEach(c -> WireVectorChecks.decodes(new WireVector(c)));
     }
 
     @Test
-    void writesWhatOriginalsSend() {
+    void reproducesCapturedTraffic() {
         VectorCases.of("memberlist-captures.json").forEach(c -> {
             WireVector vector = new WireVector(c);
             if (!vector.isRefused()) {

@@ -5,10 +5,10 @@ import dev.metallbj.memberlist.VectorCases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Field widths, all types, and hostile input, against the original's own encoder and decoder. */
+/** Compares all message types, field widths and invalid inputs with hashicorp/memberlist's codec. */
 final class MemberlistMessagesVectorsTest {
-    /** How the file marks messages written by hand, which are accepted but are not what an encoder writes. */
-    private static final List<String> BY_HAND = List.of(
+    /** The notes that mark constructed messages, which a decoder accepts but no encoder writes. */
+    private static final List<String> CONSTRUCTED_NOTES = List.of(
             "ack, payload empty",
             "new msgpack spec",
             "unknown key is ignored",
@@ -22,17 +22,18 @@ final class MemberlistMessagesVectorsTest {
             "trailing bytes");
 
     @Test
-    void readsAndRefusesAsTheOriginal() {
+    void acceptsAndRejectsTheSameInput() {
         VectorCases.of("memberlist-messages.json").forEach(c -> WireVectorChecks.decodes(new WireVector(c)));
     }
 
     @Test
-    void writesCanonicalFormsAsTheOriginal() {
+    void writesTheSameCanonicalBytes() {
         int compared = 0;
         for (JsonNode c : VectorCases.of("memberlist-messages.json")) {
             WireVector vector = new WireVector(c);
-            boolean byHand = BY_HAND.stream().anyMatch(c.get("note").asText()::startsWith);
-            if (!vector.isRefused() && !vector.hasBadParts() && !vector.isPadded() && !byHand) {
+            boolean constructed =
+                    CONSTRUCTED_NOTES.stream().anyMatch(c.get("note").asText()::startsWith);
+            if (!vector.isRefused() && !vector.hasBadParts() && !vector.isPadded() && !constructed) {
                 WireVectorChecks.encodesTheSameBytes(vector);
                 compared++;
             }

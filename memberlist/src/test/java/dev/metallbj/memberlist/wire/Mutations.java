@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 
-/** Damages packets at random, and from a seed: flipped bits, heads of long values, cuts, and pieces of other packets. */
+/** Mutates packets from a seed: it flips bits, inserts long lengths, truncates, and splices in other packets. */
 public final class Mutations {
     private final Random random;
 
@@ -16,7 +16,7 @@ public final class Mutations {
         this.random = random;
     }
 
-    /** One of the seeds with one to three faults; never empty. */
+    /** Returns a seed with one to three mutations. The result is never empty. */
     public byte[] of(List<byte[]> seeds) {
         byte[] bytes = seeds.get(random.nextInt(seeds.size())).clone();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
@@ -50,7 +50,7 @@ public final class Mutations {
         return bytes;
     }
 
-    /** Heads of msgpack values with long lengths, nil, floats, and the message types. */
+    /** The first bytes of long msgpack values, nil and floats, and some message types. */
     private static final byte[] INTERESTING = {
         (byte) 0xdf,
         (byte) 0xdd,
@@ -74,7 +74,7 @@ public final class Mutations {
         (byte) 0xf4
     };
 
-    /** UDP packets of all kinds, not encrypted. */
+    /** Returns unencrypted UDP packets of all kinds. */
     public static List<byte[]> datagrams() {
         List<byte[]> parts = Samples.GOSSIP.stream().map(MessageEncoder::encode).toList();
         List<byte[]> seeds = new ArrayList<>(parts);
@@ -90,7 +90,7 @@ public final class Mutations {
         return seeds;
     }
 
-    /** What TCP carries, not encrypted. */
+    /** Returns unencrypted TCP messages of all kinds. */
     public static List<byte[]> streams() {
         StreamEncoder plain = new StreamEncoder(Encryption.OFF, false);
         StreamEncoder compressed = new StreamEncoder(Encryption.OFF, true);
@@ -103,7 +103,7 @@ public final class Mutations {
         return seeds;
     }
 
-    /** A message inside as many envelopes: a compound, a compression, and so on. */
+    /** Wraps a message in {@code depth} envelopes, alternating between compound and compression. */
     public static byte[] nested(byte[] message, int depth) {
         byte[] bytes = message;
         for (int i = 0; i < depth; i++) {
@@ -112,7 +112,7 @@ public final class Mutations {
         return bytes;
     }
 
-    /** What originals sent without a key; none where there are no vectors. */
+    /** Returns the unencrypted hashicorp/memberlist captures, or none if the vectors are missing. */
     private static List<byte[]> captured(String transport) {
         List<byte[]> wires = new ArrayList<>();
         for (JsonNode c : VectorCases.ifThere("memberlist-captures.json")) {

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Messages of every kind, with documentation addresses. */
+/** Provides sample messages of every type, with documentation addresses. */
 public final class Samples {
     private static final List<MemberStatus> STATUSES = List.of(MemberStatus.values());
 
@@ -17,7 +17,7 @@ public final class Samples {
     public static final Message.Alive ALIVE =
             new Message.Alive(3, "node-b", ADDRESS, 7946, Bytes.EMPTY, Versions.MEMBERLIST);
 
-    /** Everything that UDP carries. */
+    /** Every message type that UDP carries. */
     public static final List<Message> GOSSIP = List.of(
             PING,
             new Message.Ping(1, "", ReplyTo.SENDER),
@@ -31,7 +31,7 @@ public final class Samples {
             new Message.Alive(0xffff_ffffL, "node-6", ADDRESS_V6, 0, text("m".repeat(512)), Versions.NONE),
             new Message.User(text("serf")));
 
-    /** Everything that TCP carries. */
+    /** Every message type that TCP carries. */
     public static final List<Message> STREAMED = List.of(
             PING,
             new Message.Ack(300, Bytes.EMPTY),
@@ -42,7 +42,7 @@ public final class Samples {
 
     private Samples() {}
 
-    /** An exchange of so many nodes. */
+    /** Returns a push/pull message with the given number of nodes. */
     public static Message.PushPull pushPull(int nodes) {
         return new Message.PushPull(
                 true,
@@ -63,7 +63,7 @@ public final class Samples {
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A nonce that is used once per test. */
+    /** Returns a distinct nonce for each number. */
     static byte[] nonce(int number) {
         return new ByteWriter().u32(0).u32(0).u32(number).toArray();
     }

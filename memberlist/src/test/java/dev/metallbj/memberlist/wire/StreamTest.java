@@ -10,12 +10,12 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** TCP messages that come in pieces, and what is refused. */
+/** Tests the incremental decoding of TCP messages, and the rejection of invalid ones. */
 final class StreamTest {
     private static final HexFormat HEX = HexFormat.of();
 
     @Test
-    void everyMessageInEveryEnvelopeInPieces() {
+    void everyMessageRoundTripsInEveryEnvelopeAndChunkSize() {
         int nonce = 0;
         for (Encryption encryption : List.of(Encryption.OFF, Samples.encryption())) {
             for (boolean compress : new boolean[] {false, true}) {
@@ -39,7 +39,7 @@ final class StreamTest {
     }
 
     @Test
-    void whatFollowsTheMessageIsIgnored() {
+    void trailingBytesAreIgnored() {
         byte[] ping = MessageEncoder.encode(Samples.PING);
         byte[] more = Arrays.copyOf(ping, ping.length + 100);
         StreamDecoder decoder = new StreamDecoder(Encryption.OFF);
@@ -49,7 +49,7 @@ final class StreamTest {
     }
 
     @Test
-    void promisesBeyondTheBoundsAreRefusedAtOnce() {
+    void excessiveLengthsAreRejectedImmediately() {
         assertDropped(DropReason.TOO_LARGE, "06" + "81" + "a5" + hex("Nodes") + "ce00100001");
         assertDropped(
                 DropReason.TOO_LARGE,
@@ -61,7 +61,7 @@ final class StreamTest {
     }
 
     @Test
-    void endlessSmallThingsAreRefused() {
+    void anEndlessArrayIsRejected() {
         byte[] start = HEX.parseHex("06" + "81" + "a1" + hex("x") + "ddffffffff");
         StreamDecoder decoder = new StreamDecoder(Encryption.OFF);
         Outcome outcome = decoder.receive(start, 0, start.length);
@@ -77,7 +77,7 @@ final class StreamTest {
     }
 
     @Test
-    void anEndlessTextIsRefused() {
+    void anEndlessStringIsRejected() {
         byte[] start = HEX.parseHex("0d" + "81" + "a5" + hex("Error") + "dbffffffff");
         StreamDecoder decoder = new StreamDecoder(Encryption.OFF, new Limits(10_000, 10_000, 10, 1));
         Outcome outcome = decoder.receive(start, 0, start.length);
@@ -88,21 +88,21 @@ final class StreamTest {
     }
 
     @Test
-    void aBombIsBounded() {
+    void aDecompressionBombIsRejected() {
         byte[] bomb = new Compression().wrap(new byte[1 << 20]);
         StreamDecoder decoder = new StreamDecoder(Encryption.OFF, new Limits(1 << 20, 1 << 19, 10, 1));
         assertEquals(new Outcome.Dropped(DropReason.TOO_LARGE), decoder.receive(bomb, 0, bomb.length));
     }
 
     @Test
-    void aMessageOfGossipIsRefused() {
+    void udpOnlyMessagesAndLabelsAreRejected() {
         assertDropped(DropReason.UNKNOWN_TYPE, "04" + "80");
         assertDropped(DropReason.UNKNOWN_TYPE, "07" + "00");
         assertDropped(DropReason.LABELLED, "f40161");
     }
 
     @Test
-    void compressInCompressIsRefused() {
+    void nestedCompressionIsRejected() {
         byte[] nested = new Compression().wrap(new Compression().wrap(MessageEncoder.encode(Samples.PING)));
         assertEquals(new Outcome.Dropped(DropReason.UNKNOWN_TYPE), inPieces(Encryption.OFF, nested, nested.length));
     }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The JSON form of messages in the vectors, as our messages. */
+/** Converts the vectors' JSON form of messages to {@link Message}. */
 public final class VectorMessages {
     private VectorMessages() {}
 
-    /** Of {@code {type, body}}, or a push/pull with its header and nodes. */
+    /** Converts {@code {type, body}}, or a push/pull with its header and nodes. */
     public static Message of(JsonNode node) {
         JsonNode body = node.path("body");
         return switch (node.get("type").asText()) {
@@ -52,7 +52,7 @@ public final class VectorMessages {
                 versions(body.get("Vsn")));
     }
 
-    /** A node of a push/pull; its state is written in different ways. */
+    /** Converts a push/pull entry. The caller parses the status, whose format differs between files. */
     public static NodeState nodeState(JsonNode body, MemberStatus status) {
         return new NodeState(
                 text(body, "Name"),
@@ -85,7 +85,7 @@ public final class VectorMessages {
         return new ReplyTo(bytes(body, "SourceAddr"), body.get("SourcePort").asInt(), text(body, "SourceNode"));
     }
 
-    /** Six numbers, or none. */
+    /** Converts a list of six numbers, or an empty list. */
     public static Versions versions(JsonNode list) {
         return list.isEmpty()
                 ? Versions.NONE

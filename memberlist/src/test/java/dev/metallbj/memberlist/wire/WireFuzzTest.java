@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Seeded mutations of good packets; {@code -Dfuzz.inputs=N} sets how many. */
+/** Decodes seeded mutations of valid packets; {@code -Dfuzz.inputs=N} sets how many. */
 final class WireFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 50_000);
     private static final long SEED = Long.getLong("fuzz.seed", 7946);
@@ -24,7 +24,7 @@ final class WireFuzzTest {
     private final Mutations mutations = new Mutations(random);
 
     @Test
-    void noDatagramDoesHarm() {
+    void mutatedDatagramsAreDecodedOrDroppedWithBoundedMemory() {
         List<byte[]> seeds = Mutations.datagrams();
         DatagramDecoder plain = new DatagramDecoder(Encryption.OFF);
         DatagramDecoder secret = new DatagramDecoder(Samples.encryption());
@@ -38,21 +38,21 @@ final class WireFuzzTest {
             Datagram datagram = plain.decode(packet, 0, packet.length);
             most = Math.max(most, allocated() - before);
             vanished += datagram.messages().isEmpty() && datagram.drops().isEmpty() ? 1 : 0;
-            datagram.messages().forEach(this::isEncodedAndDecodedAgain);
+            datagram.messages().forEach(this::assertRoundTrips);
             messages += datagram.messages().size();
             drops += datagram.drops().size();
             if (i % 16 == 0) {
                 assertEquals(List.of(), secret.decode(packet, 0, packet.length).messages());
             }
         }
-        assertTrue(messages > INPUTS / 10, "mutations are too wild: " + messages);
+        assertTrue(messages > INPUTS / 10, "too few mutations are valid: " + messages);
         assertTrue(vanished < INPUTS / 1000, "only a compound of no parts may vanish without a reason: " + vanished);
         assertTrue(drops > INPUTS / 10, "mutations have no effect: " + drops);
         assertTrue(most < MAX_ALLOCATED, "a packet made the decoder allocate " + most + " bytes");
     }
 
     @Test
-    void noStreamDoesHarm() {
+    void mutatedStreamsDecodeTheSameInAnyChunkSize() {
         List<byte[]> seeds = Mutations.streams();
         int complete = 0;
         int inputs = INPUTS / 5;
@@ -61,16 +61,16 @@ final class WireFuzzTest {
             Outcome atOnce = read(bytes, bytes.length);
             assertEquals(atOnce, read(bytes, 1 + random.nextInt(bytes.length)), "pieces must not matter");
             if (atOnce instanceof Outcome.Complete(Message message)) {
-                isEncodedAndDecodedAgain(message);
+                assertRoundTrips(message);
                 complete++;
             }
         }
-        assertTrue(complete > inputs / 20, "mutations are too wild: " + complete);
+        assertTrue(complete > inputs / 20, "too few mutations are valid: " + complete);
         assertTrue(complete < inputs, "mutations have no effect");
     }
 
-    /** Whatever could be read can be passed on: nothing is lost or changed by another round. */
-    private void isEncodedAndDecodedAgain(Message message) {
+    /** Checks that a decoded message survives another round trip unchanged. */
+    private void assertRoundTrips(Message message) {
         byte[] bytes = MessageEncoder.encode(message);
         if (message instanceof Message.PushPull || message instanceof Message.Failure) {
             assertEquals(new Outcome.Complete(message), read(bytes, bytes.length));

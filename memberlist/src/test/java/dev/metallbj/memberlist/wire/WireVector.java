@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** One case of memberlist-captures.json or memberlist-messages.json: bytes, and what the original makes of them. */
+/**
+ * One case of memberlist-captures.json or memberlist-messages.json: the bytes, and how hashicorp/memberlist decodes
+ * them.
+ */
 record WireVector(JsonNode json) {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -30,24 +33,24 @@ record WireVector(JsonNode json) {
         return key.isTextual() ? Encryption.with(GossipKey.of(HEX.parseHex(key.asText()))) : Encryption.OFF;
     }
 
-    /** All messages inside the envelopes, in their order. */
+    /** Returns the messages inside all envelopes, in order. */
     List<Message> messages() {
         List<Message> messages = new ArrayList<>();
         collect(json.get("decoded"), messages);
         return messages;
     }
 
-    /** Parts of compounds that the original drops, alone or because the packet ends. */
+    /** Returns whether hashicorp/memberlist drops invalid or truncated parts of a compound. */
     boolean hasBadParts() {
         return json.findValue("truncatedParts") != null || json.get("decoded").findValue("error") != null;
     }
 
-    /** Whether it is encrypted in the form of version 0, which is read and never written. */
+    /** Returns whether it uses encryption version 0, which is read but never written. */
     boolean isPadded() {
         return json.get("decoded").findValuesAsText("version").contains("0");
     }
 
-    /** The same bytes written by our encoders, envelope by envelope. */
+    /** Encodes the decoded form again with this library, envelope by envelope. */
     byte[] encoded() {
         return encode(json.get("decoded"));
     }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold of our decoders and encoders for one {@link WireVector}. */
+/** Checks the decoders and encoders against one {@link WireVector}. */
 final class WireVectorChecks {
-    /** What the original's error texts mean in our terms; the first text that is contained decides. */
-    private static final List<Map.Entry<String, Set<DropReason>>> MEANINGS = List.of(
+    /** Maps hashicorp/memberlist's error messages to drop reasons. The first matching substring wins. */
+    private static final List<Map.Entry<String, Set<DropReason>>> DROP_REASONS = List.of(
             Map.entry("missing message type byte", Set.of(DropReason.EMPTY)),
             Map.entry("unacceptable label", Set.of(DropReason.LABELLED)),
             Map.entry("invalid checksum", Set.of(DropReason.WRONG_CRC)),
@@ -58,7 +58,7 @@ final class WireVectorChecks {
         if (vector.isRefused()) {
             assertEquals(List.of(), datagram.messages(), vector::toString);
             assertEquals(1, datagram.drops().size(), vector::toString);
-            assertMeans(vector, datagram.drops().getFirst());
+            assertDropReason(vector, datagram.drops().getFirst());
             return;
         }
         assertEquals(vector.messages(), datagram.messages(), vector::toString);
@@ -83,14 +83,14 @@ final class WireVectorChecks {
             }
             case StreamDecoder.Outcome.Dropped(DropReason reason) -> {
                 assertTrue(vector.isRefused(), () -> vector + " dropped: " + reason);
-                assertMeans(vector, reason);
+                assertDropReason(vector, reason);
             }
             case StreamDecoder.Outcome.Incomplete() -> throw new AssertionError(vector + " is incomplete at its end");
         }
     }
 
-    private static void assertMeans(WireVector vector, DropReason reason) {
-        Set<DropReason> meaning = MEANINGS.stream()
+    private static void assertDropReason(WireVector vector, DropReason reason) {
+        Set<DropReason> meaning = DROP_REASONS.stream()
                 .filter(entry -> vector.error().contains(entry.getKey()))
                 .findFirst()
                 .map(Map.Entry::getValue)

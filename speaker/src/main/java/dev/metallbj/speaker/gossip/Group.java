@@ -22,7 +22,7 @@ public record Group(Phase phase, long joinedAt, Map<String, Peer> peers, long co
 
     /** This speaker's progress in joining the group. */
     public enum Phase {
-        /** Memberlist is switched off. */
+        /** Gossip is turned off. */
         OFF,
         /** It has not joined since it started or lost carrier, and must not take over IPs (behaviour 6.5 and 6.6). */
         STARTING,
@@ -69,7 +69,7 @@ public record Group(Phase phase, long joinedAt, Map<String, Peer> peers, long co
         peers = Map.copyOf(peers);
     }
 
-    /** Whether any peer is live. */
+    /** Returns whether any peer is live. */
     public boolean hasLive() {
         for (Peer peer : peers.values()) {
             if (peer.isLive()) {
@@ -79,7 +79,7 @@ public record Group(Phase phase, long joinedAt, Map<String, Peer> peers, long co
         return false;
     }
 
-    /** Names of the nodes of all live peers. */
+    /** Returns the node names of all live peers. */
     public Set<String> live() {
         Set<String> live = HashSet.newHashSet(peers.size());
         peers.forEach((node, peer) -> {

@@ -13,7 +13,7 @@ public class PauseDetector {
     /** A detector that never reports a pause, for when no node would take over from a paused speaker. */
     public static final PauseDetector NONE = new PauseDetector(0) {
         @Override
-        public boolean anySince(long moment, long now) {
+        public boolean anySince(long since, long now) {
             return false;
         }
     };
@@ -22,9 +22,9 @@ public class PauseDetector {
     public static final long HARMLESS = Long.MAX_VALUE;
 
     /** Other members wait three seconds for a speaker whose kernel still responds. */
-    private static final long WITHOUT_LOOPS = 2_000_000_000L;
+    private static final long MAX_LOOP_STALL = 2_000_000_000L;
 
-    private volatile long longest = HARMLESS;
+    private volatile long threshold = HARMLESS;
     private volatile long lastRun;
     private volatile long lastFrame;
     private volatile long endedAt;
@@ -39,7 +39,7 @@ public class PauseDetector {
 
     /** Sets the length above which a pause counts. Use {@link #HARMLESS} while no other node could take over. */
     public void countAbove(long nanos) {
-        longest = nanos;
+        threshold = nanos;
     }
 
     /**
@@ -49,15 +49,15 @@ public class PauseDetector {
      * @return whether this call ended a pause
      */
     public synchronized boolean running(long now) {
-        boolean wasStopped = isStopped(now);
-        if (wasStopped) {
+        boolean wasPaused = isPaused(now);
+        if (wasPaused) {
             lastLength = now - lastRun;
             endedAt = now; // Written first, so that a thread that sees the loop running also sees the pause.
         }
         if (now - lastRun > 0) {
             lastRun = now;
         }
-        return wasStopped;
+        return wasPaused;
     }
 
     /** Returns the length of the last pause. */
@@ -70,17 +70,17 @@ public class PauseDetector {
      * so no node takes over immediately. This does not end a pause.
      */
     public void capturing(long now) {
-        if (now - lastRun < WITHOUT_LOOPS && !isStopped(now)) {
+        if (now - lastRun < MAX_LOOP_STALL && !isPaused(now)) {
             lastFrame = now;
         }
     }
 
     /** Returns whether a pause has occurred since the given time, or is still in progress. */
-    public boolean anySince(long moment, long now) {
-        return isStopped(now) || endedAt - moment > 0;
+    public boolean anySince(long since, long now) {
+        return isPaused(now) || endedAt - since > 0;
     }
 
-    private boolean isStopped(long now) {
-        return now - lastRun > longest && now - lastFrame > longest;
+    private boolean isPaused(long now) {
+        return now - lastRun > threshold && now - lastFrame > threshold;
     }
 }

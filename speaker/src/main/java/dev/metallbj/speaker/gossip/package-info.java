@@ -1,7 +1,7 @@
 /**
- * The interface between gossip and the rest of the speaker: the {@link dev.metallbj.speaker.gossip.Group} of speakers,
- * and this speaker's metadata. {@code speaker.memberlist} implements it and the announcer uses it. This package must
- * not depend on either.
+ * Defines the interface between gossip and the rest of the speaker: the {@link dev.metallbj.speaker.gossip.Group} of
+ * speakers, and this speaker's metadata. The memberlist adapter implements it and the announcer uses it. This package
+ * must not depend on either.
  */
 @NullMarked
 package dev.metallbj.speaker.gossip;

@@ -15,16 +15,16 @@ import org.slf4j.event.Level;
  */
 final class MemberLog {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
-    private static final long PERIOD = Duration.ofSeconds(10).toNanos();
+    private static final long RATE_LIMIT_PERIOD = Duration.ofSeconds(10).toNanos();
 
     /** The maximum number of lines per period. The rest are only counted. */
-    private static final int LINES = 256;
+    private static final int MAX_LINES = 256;
 
     private long periodEnds;
     private int changes;
 
     void joined(Member member, long now) {
-        if (isSaid(member, now)) {
+        if (shouldLog(member, now)) {
             LOG.atLevel(level(member))
                     .addKeyValue("member", member.name())
                     .addKeyValue("address", Endpoint.text(member.endpoint().address()))
@@ -33,7 +33,7 @@ final class MemberLog {
     }
 
     void gone(Member member, long now) {
-        if (isSaid(member, now)) {
+        if (shouldLog(member, now)) {
             LOG.atLevel(level(member))
                     .addKeyValue("member", member.name())
                     .addKeyValue("state", member.status().name().toLowerCase(Locale.ROOT))
@@ -47,15 +47,15 @@ final class MemberLog {
         return member.isStranger() ? Level.DEBUG : Level.INFO;
     }
 
-    private boolean isSaid(Member member, long now) {
+    private boolean shouldLog(Member member, long now) {
         flush(now);
         if (!LOG.isEnabledForLevel(level(member))) {
             return false;
         }
         if (changes == 0) {
-            periodEnds = now + PERIOD;
+            periodEnds = now + RATE_LIMIT_PERIOD;
         }
-        return ++changes <= LINES;
+        return ++changes <= MAX_LINES;
     }
 
     /** Logs how many lines were suppressed. Call it periodically. */
@@ -63,9 +63,9 @@ final class MemberLog {
         if (changes == 0 || now - periodEnds < 0) {
             return;
         }
-        if (changes > LINES) {
+        if (changes > MAX_LINES) {
             LOG.atWarn()
-                    .addKeyValue("count", changes - LINES)
+                    .addKeyValue("count", changes - MAX_LINES)
                     .log("too many speakers joined or left the gossip group to log each one");
         }
         changes = 0;

@@ -42,16 +42,16 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
     private final IpAddress bindAddress;
-    private final GossipCallbacks ports;
+    private final GossipCallbacks callbacks;
     private final LongSupplier nanoTime;
-    private final PauseDetector stops;
+    private final PauseDetector pauseDetector;
     private final MemberlistAgent agent;
-    private volatile Seen seen;
-    private volatile Optional<MemberMeta> own = Optional.empty();
+    private volatile Snapshot snapshot;
+    private volatile Optional<MemberMeta> ownMeta = Optional.empty();
     private volatile BiConsumer<MemberMeta, Group> observer = (_, _) -> {};
 
     /** A view that the agent has published, and the group derived from it. */
-    private record Seen(View view, Group group) {}
+    private record Snapshot(View view, Group group) {}
 
     /**
      * Creates the agent. {@link #start} starts its thread, and {@link #open} opens its port.
@@ -61,8 +61,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
      * @param port the UDP and TCP port
      */
     public MemberlistGossip(
-            String node, IpAddress bindAddress, int port, GossipSettings settings, GossipCallbacks ports) {
-        this(node, bindAddress, port, settings, ports, MemberlistAgent::new, System::nanoTime);
+            String node, IpAddress bindAddress, int port, GossipSettings settings, GossipCallbacks callbacks) {
+        this(node, bindAddress, port, settings, callbacks, MemberlistAgent::new, System::nanoTime);
     }
 
     /**
@@ -75,13 +75,13 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
             IpAddress bindAddress,
             int port,
             GossipSettings settings,
-            GossipCallbacks ports,
+            GossipCallbacks callbacks,
             BiFunction<AgentSettings, Delegate, MemberlistAgent> agentFactory,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.stops = new PauseDetector(nanoTime.getAsLong());
+        this.pauseDetector = new PauseDetector(nanoTime.getAsLong());
         this.bindAddress = bindAddress;
-        this.ports = ports;
+        this.callbacks = callbacks;
         this.agent = agentFactory.apply(
                 new AgentSettings(
                         node,
@@ -92,8 +92,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
                         settings.enableCompression(),
                         settings.handoffQueueDepth(),
                         settings.queueCheckInterval()),
-                new Application());
-        this.seen = new Seen(agent.view(), group(agent.view(), Map.of(), Map.of()));
+                new AgentDelegate());
+        this.snapshot = new Snapshot(agent.view(), group(agent.view(), Map.of(), Map.of()));
     }
 
     private static InetAddress inetAddress(IpAddress address) {
@@ -112,7 +112,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     /** Synchronized because two threads call it, and the older state must not arrive last. */
     private synchronized void notifyObserver() {
-        own.ifPresent(meta -> observer.accept(meta, group()));
+        ownMeta.ifPresent(meta -> observer.accept(meta, group()));
     }
 
     /** Records that the speaker Pods changed. {@link #open} also reads them. */
@@ -133,10 +133,10 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     @Override
     public Group group() {
         View view = agent.view();
-        Seen last = seen;
+        Snapshot last = snapshot;
         if (!last.view.equals(view)) {
-            last = new Seen(view, group(view, last.view.peers(), last.group.peers()));
-            seen = last;
+            last = new Snapshot(view, group(view, last.view.peers(), last.group.peers()));
+            snapshot = last;
         }
         return last.group;
     }
@@ -175,7 +175,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     @Override
     public PauseDetector stops() {
-        return stops;
+        return pauseDetector;
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     @Override
     public void describe(MemberMeta meta) {
         agent.describe(MemberMetaCodec.encode(meta));
-        own = Optional.of(meta);
+        ownMeta = Optional.of(meta);
         notifyObserver();
     }
 
@@ -226,14 +226,14 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     /** The agent's callbacks, which run on its thread. */
-    private final class Application implements Delegate {
+    private final class AgentDelegate implements Delegate {
         private final MemberLog log = new MemberLog();
 
         /** Returns the Pod IPs in the family of the bind address. IPs of the other family are unreachable. */
         @Override
         public Map<String, InetAddress> peers() {
             Map<String, InetAddress> peers = new HashMap<>();
-            for (SpeakerPod pod : ports.pods().get()) {
+            for (SpeakerPod pod : callbacks.pods().get()) {
                 for (IpAddress address : pod.addresses()) {
                     if (address.family() == bindAddress.family()) {
                         peers.put(pod.node(), inetAddress(address));
@@ -245,7 +245,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public Set<String> nodes() {
-            return Set.copyOf(ports.nodes().get());
+            return Set.copyOf(callbacks.nodes().get());
         }
 
         @Override
@@ -256,8 +256,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void changed() {
             Group group = group();
-            stops.countAbove(group.hasLive() ? group.fenceNanos() : PauseDetector.HARMLESS);
-            ports.onChange().run();
+            pauseDetector.countAbove(group.hasLive() ? group.fenceNanos() : PauseDetector.HARMLESS);
+            callbacks.onChange().run();
             notifyObserver();
         }
 
@@ -274,55 +274,55 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void told(Bytes content) {
             SpoofCheckAck.decode(content)
-                    .ifPresent(said -> ports.spoofCheckAcks().accept(said.station()));
+                    .ifPresent(ack -> callbacks.spoofCheckAcks().accept(ack.station()));
         }
 
         @Override
         public void turned() {
             long now = nanoTime.getAsLong();
-            if (stops.running(now)) {
+            if (pauseDetector.running(now)) {
                 // No replies are sent until the announcer has run.
-                ports.onChange().run();
+                callbacks.onChange().run();
             }
             log.flush(now);
-            ports.turned().run();
+            callbacks.turned().run();
         }
 
         @Override
         public void problem(Problem problem, String text) {
-            GossipProblem ours = GossipProblem.of(problem);
-            String message = ours.message(text);
-            LOG.atWarn().addKeyValue("problem", ours.reason()).log(message);
-            ports.problems().report(ours, message);
+            GossipProblem gossipProblem = GossipProblem.of(problem);
+            String message = gossipProblem.message(text);
+            LOG.atWarn().addKeyValue("problem", gossipProblem.reason()).log(message);
+            callbacks.problems().report(gossipProblem, message);
         }
 
         @Override
-        public void problems(List<PresentProblem> present) {
+        public void problems(List<PresentProblem> ongoing) {
             Map<String, String> nodes = new HashMap<>();
-            for (SpeakerPod pod : ports.pods().get()) {
+            for (SpeakerPod pod : callbacks.pods().get()) {
                 pod.addresses().forEach(address -> nodes.put(address.toString(), pod.node()));
             }
             // Bounded, so that forged addresses cannot cause unlimited reports.
             Map<List<Object>, NodeReport.Problem> reported = new LinkedHashMap<>();
-            for (PresentProblem one : present) {
-                boolean isAddress =
-                        one.about().isEmpty() || IpAddress.tryParse(one.about()).isPresent();
-                String subject = isAddress ? nodes.getOrDefault(one.about(), "other machines") : one.about();
+            for (PresentProblem problem : ongoing) {
+                boolean isAddress = problem.about().isEmpty()
+                        || IpAddress.tryParse(problem.about()).isPresent();
+                String subject = isAddress ? nodes.getOrDefault(problem.about(), "other machines") : problem.about();
                 reported.putIfAbsent(
-                        List.of(one.problem(), subject),
-                        GossipProblem.of(one.problem()).reported(subject, one.text()));
+                        List.of(problem.problem(), subject),
+                        GossipProblem.of(problem.problem()).reported(subject, problem.text()));
             }
-            ports.problems().present(List.copyOf(reported.values()));
+            callbacks.problems().present(List.copyOf(reported.values()));
         }
 
         @Override
         public boolean isMissed(String name) {
-            return ports.isNodeUp().test(name);
+            return callbacks.isNodeUp().test(name);
         }
 
         @Override
         public Meter meter() {
-            return ports.metrics();
+            return callbacks.metrics();
         }
     }
 }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The series {@code metallb_memberlist_*}. Thread-safe; counting allocates nothing. */
+/** Exports the {@code metallb_memberlist_*} metrics. Thread-safe; counting does not allocate. */
 public final class MemberlistMetrics implements Meter {
-    private static final List<Duration> ROUND_TRIPS = List.of(
+    private static final List<Duration> RTT_BUCKETS = List.of(
                     500_000L,
                     1_000_000L,
                     2_000_000L,
@@ -57,7 +57,7 @@ public final class MemberlistMetrics implements Meter {
                 "metallb_memberlist_awareness_score",
                 "Local health score of this member; 0 is healthy and higher is worse");
         roundTrips = metrics.histogram(
-                        "metallb_memberlist_probe_rtt_seconds", "Round-trip time of gossip probes", ROUND_TRIPS)
+                        "metallb_memberlist_probe_rtt_seconds", "Round-trip time of gossip probes", RTT_BUCKETS)
                 .series();
         CounterFamily dropped = metrics.counter(
                 "metallb_memberlist_drops_total", "Number of packets, streams and updates dropped", "reason");
@@ -102,15 +102,15 @@ public final class MemberlistMetrics implements Meter {
         notes.put(Note.BAD_NEWS, dropped.series("bad_news"));
     }
 
-    private static Counter counter(Metrics metrics, String name, String what) {
-        return metrics.counter("metallb_memberlist_" + name + "_total", "Number of " + what)
+    private static Counter counter(Metrics metrics, String name, String description) {
+        return metrics.counter("metallb_memberlist_" + name + "_total", "Number of " + description)
                 .series();
     }
 
     private static <E extends Enum<E>> Map<E, Counter> counters(Class<E> type, CounterFamily family) {
         Map<E, Counter> counters = new EnumMap<>(type);
-        for (E one : type.getEnumConstants()) {
-            counters.put(one, family.series(one.name().toLowerCase(Locale.ROOT)));
+        for (E value : type.getEnumConstants()) {
+            counters.put(value, family.series(value.name().toLowerCase(Locale.ROOT)));
         }
         return counters;
     }
@@ -160,24 +160,24 @@ public final class MemberlistMetrics implements Meter {
 
     @Override
     public void sent(Transport transport, int bytes) {
-        Traffic present = traffic.get(transport);
-        if (present != null) {
-            present.packetsSent.increment();
-            present.bytesSent.add(bytes);
+        Traffic counters = traffic.get(transport);
+        if (counters != null) {
+            counters.packetsSent.increment();
+            counters.bytesSent.add(bytes);
         }
     }
 
     @Override
     public void received(Transport transport, int bytes) {
-        Traffic present = traffic.get(transport);
-        if (present != null) {
-            present.packetsReceived.increment();
-            present.bytesReceived.add(bytes);
+        Traffic counters = traffic.get(transport);
+        if (counters != null) {
+            counters.packetsReceived.increment();
+            counters.bytesReceived.add(bytes);
         }
     }
 
-    private static <E extends Enum<E>> void add(Map<E, Counter> counters, E one, int amount) {
-        Counter counter = counters.get(one);
+    private static <E extends Enum<E>> void add(Map<E, Counter> counters, E value, int amount) {
+        Counter counter = counters.get(value);
         if (counter != null) {
             counter.add(amount);
         }

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class GossipProblemTest {
     @Test
-    void allThatTheAgentFindsHasAnEvent() {
+    void everyAgentProblemHasAnEventReason() {
         for (Problem problem : Problem.values()) {
             assertEquals(problem.name(), GossipProblem.of(problem).name());
         }
     }
 
     @Test
-    void aMessageSaysWhatToDoHere() {
+    void aMessageIncludesTheSuggestedFix() {
         String message = GossipProblem.WRONG_KEY.message("packets are dropped");
         assertTrue(message.startsWith("packets are dropped. ") && message.contains("secretkey"), message);
         assertEquals("UDP is blocked", GossipProblem.UDP_BLOCKED.message("UDP is blocked"));

@@ -15,7 +15,7 @@ enum Profile {
     /** Finds a profile by its case-insensitive name. */
     static Optional<Profile> named(String name) {
         return Arrays.stream(values())
-                .filter(one -> one.name().equalsIgnoreCase(name))
+                .filter(profile -> profile.name().equalsIgnoreCase(name))
                 .findFirst();
     }
 

@@ -36,43 +36,43 @@ public final class MemberMetaCodec {
     static final int FORMAT = 1;
 
     private static final byte[] MAGIC = {'m', 'l', 'j'};
-    private static final int FORMAT_AT = 3;
-    private static final int NEWEST_AT = 4;
-    private static final int IN_USE_AT = 5;
-    private static final int HEAD = 6;
+    private static final int FORMAT_OFFSET = 3;
+    private static final int NEWEST_RULES_OFFSET = 4;
+    private static final int RULES_IN_USE_OFFSET = 5;
+    private static final int HEADER_LENGTH = 6;
 
-    private static final int FLAGS = 1;
-    private static final int INTERFACE = 2;
-    private static final int REACH = 3;
-    private static final int SERVICES_FIRST = 4;
-    private static final int HOMES = 5;
-    private static final int STANDS_IN = 6;
-    private static final int CONTEST_REVISION = 7;
-    private static final int ADDRESS = 8;
+    private static final int TAG_FLAGS = 1;
+    private static final int TAG_INTERFACE = 2;
+    private static final int TAG_REACH = 3;
+    private static final int TAG_SERVICES_FIRST = 4;
+    private static final int TAG_HOMES = 5;
+    private static final int TAG_STANDS_IN = 6;
+    private static final int TAG_CONTEST_REVISION = 7;
+    private static final int TAG_ADDRESS = 8;
 
-    private static final int ANNOUNCED_ALONE = 1;
-    private static final int TRUNCATED = 2;
-    private static final int STARTING = 4;
-    private static final int REPLACED = 8;
-    private static final int OPEN = 16;
-    private static final int HOLDS_IPS = 32;
+    private static final int FLAG_ANNOUNCED_ALONE = 1;
+    private static final int FLAG_TRUNCATED = 2;
+    private static final int FLAG_STARTING = 4;
+    private static final int FLAG_REPLACED = 8;
+    private static final int FLAG_OPEN = 16;
+    private static final int FLAG_HOLDS_IPS = 32;
 
     private static final int HOMES_LENGTH = 2 * Long.BYTES;
-    private static final int DIGEST = 4;
+    private static final int DIGEST_LENGTH = 4;
 
     /** A digest, and the time in units of {@link #AGE_SECONDS}. */
-    private static final int STOOD_IN = DIGEST + 1;
+    private static final int STAND_IN_LENGTH = DIGEST_LENGTH + 1;
 
     private static final int AGE_SECONDS = 2;
-    private static final int NETWORK = 1 + DIGEST;
+    private static final int NETWORK_LENGTH = 1 + DIGEST_LENGTH;
     /** Added to the prefix length of an IPv6 network. */
     private static final int IPV6 = 0x80;
 
-    private static final int MAX_FIELD = 255;
+    private static final int MAX_FIELD_LENGTH = 255;
 
-    private static final int FIELD_HEAD = 2;
-    private static final int FLAGS_FIELD = FIELD_HEAD + 1;
-    private static final int MAX_NAME = 15;
+    private static final int FIELD_HEADER_LENGTH = 2;
+    private static final int FLAGS_FIELD_LENGTH = FIELD_HEADER_LENGTH + 1;
+    private static final int MAX_NAME_LENGTH = 15;
 
     private MemberMetaCodec() {}
 
@@ -84,20 +84,20 @@ public final class MemberMetaCodec {
     public static Bytes encode(MemberMeta meta) {
         byte[] buffer = new byte[MAX_LENGTH];
         System.arraycopy(MAGIC, 0, buffer, 0, MAGIC.length);
-        buffer[FORMAT_AT] = FORMAT;
-        buffer[NEWEST_AT] = (byte) meta.newestRules();
-        buffer[IN_USE_AT] = (byte) meta.rulesInUse();
+        buffer[FORMAT_OFFSET] = FORMAT;
+        buffer[NEWEST_RULES_OFFSET] = (byte) meta.newestRules();
+        buffer[RULES_IN_USE_OFFSET] = (byte) meta.rulesInUse();
         // The flags are known only at the end, but are placed first, where truncation cannot remove them.
-        int end = writeHomes(buffer, HEAD + FLAGS_FIELD, meta.homes());
+        int end = writeHomes(buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
         end = writeContestRevision(buffer, end, meta.takeovers().contestRevision());
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
-        for (Interface one : meta.interfaces()) {
-            byte[] name = one.name().getBytes(UTF_8);
-            if (isLegal(name) && end + FIELD_HEAD + MacAddress.LENGTH + name.length <= MAX_LENGTH) {
-                end = writeInterface(buffer, end, name, one.mac());
-                listed.add(one);
+        for (Interface entry : meta.interfaces()) {
+            byte[] name = entry.name().getBytes(UTF_8);
+            if (isValidName(name) && end + FIELD_HEADER_LENGTH + MacAddress.LENGTH + name.length <= MAX_LENGTH) {
+                end = writeInterface(buffer, end, name, entry.mac());
+                listed.add(entry);
             } else {
                 truncated = true;
             }
@@ -105,14 +105,14 @@ public final class MemberMetaCodec {
         end = writeServicesFirst(buffer, end, meta.servicesFirst());
         end = writeReach(buffer, end, listed);
         end = writeAddresses(buffer, end, listed);
-        buffer[HEAD] = FLAGS;
-        buffer[HEAD + 1] = 1;
-        buffer[HEAD + 2] = (byte) ((meta.announcedAlone() ? ANNOUNCED_ALONE : 0)
-                | (truncated ? TRUNCATED : 0)
-                | (meta.starting() ? STARTING : 0)
-                | (meta.absence().isReplaced() ? REPLACED : 0)
-                | (meta.homes().isOpen() ? OPEN : 0)
-                | (meta.takeovers().holdsIps() ? HOLDS_IPS : 0));
+        buffer[HEADER_LENGTH] = TAG_FLAGS;
+        buffer[HEADER_LENGTH + 1] = 1;
+        buffer[HEADER_LENGTH + 2] = (byte) ((meta.announcedAlone() ? FLAG_ANNOUNCED_ALONE : 0)
+                | (truncated ? FLAG_TRUNCATED : 0)
+                | (meta.starting() ? FLAG_STARTING : 0)
+                | (meta.absence().isReplaced() ? FLAG_REPLACED : 0)
+                | (meta.homes().isOpen() ? FLAG_OPEN : 0)
+                | (meta.takeovers().holdsIps() ? FLAG_HOLDS_IPS : 0));
         return Bytes.of(buffer, 0, end);
     }
 
@@ -121,24 +121,24 @@ public final class MemberMetaCodec {
      * Never throws, for any input. An unreadable field counts as omitted, which sets {@code truncated}.
      */
     public static Optional<MemberMeta> decode(Bytes bytes) {
-        return isOurs(bytes) ? Optional.of(new Reading(bytes.toArray()).meta()) : Optional.empty();
+        return isOurs(bytes) ? Optional.of(new Decoder(bytes.toArray()).meta()) : Optional.empty();
     }
 
     /** Returns whether {@link #decode} would succeed. Reads six bytes and does not allocate. */
     public static boolean isOurs(Bytes bytes) {
-        return bytes.length() >= HEAD
+        return bytes.length() >= HEADER_LENGTH
                 && bytes.at(0) == MAGIC[0]
                 && bytes.at(1) == MAGIC[1]
                 && bytes.at(2) == MAGIC[2]
-                && bytes.at(FORMAT_AT) != 0
-                && bytes.at(NEWEST_AT) != 0;
+                && bytes.at(FORMAT_OFFSET) != 0
+                && bytes.at(NEWEST_RULES_OFFSET) != 0;
     }
 
     private static int writeInterface(byte[] target, int at, byte[] name, MacAddress mac) {
-        target[at] = INTERFACE;
+        target[at] = TAG_INTERFACE;
         target[at + 1] = (byte) (MacAddress.LENGTH + name.length);
-        mac.writeTo(target, at + FIELD_HEAD);
-        int nameAt = at + FIELD_HEAD + MacAddress.LENGTH;
+        mac.writeTo(target, at + FIELD_HEADER_LENGTH);
+        int nameAt = at + FIELD_HEADER_LENGTH + MacAddress.LENGTH;
         System.arraycopy(name, 0, target, nameAt, name.length);
         return nameAt + name.length;
     }
@@ -147,10 +147,13 @@ public final class MemberMetaCodec {
         if (homes.since() == 0 && homes.seen() == 0) {
             return at;
         }
-        target[at] = HOMES;
+        target[at] = TAG_HOMES;
         target[at + 1] = HOMES_LENGTH;
-        ByteBuffer.wrap(target).position(at + FIELD_HEAD).putLong(homes.since()).putLong(homes.seen());
-        return at + FIELD_HEAD + HOMES_LENGTH;
+        ByteBuffer.wrap(target)
+                .position(at + FIELD_HEADER_LENGTH)
+                .putLong(homes.since())
+                .putLong(homes.seen());
+        return at + FIELD_HEADER_LENGTH + HOMES_LENGTH;
     }
 
     private static int writeContestRevision(byte[] target, int at, long revision) {
@@ -158,7 +161,7 @@ public final class MemberMetaCodec {
                 ? at
                 : ByteBuffer.wrap(target)
                         .position(at)
-                        .put((byte) CONTEST_REVISION)
+                        .put((byte) TAG_CONTEST_REVISION)
                         .put((byte) Long.BYTES)
                         .putLong(revision)
                         .position();
@@ -169,8 +172,8 @@ public final class MemberMetaCodec {
         for (int i = 0; i < interfaces.size(); i++) {
             Optional<IpAddress> address = interfaces.get(i).address();
             int length = 1 + address.map(ip -> ip.family().byteLength()).orElse(0);
-            if (address.isPresent() && buffer.remaining() >= FIELD_HEAD + length) {
-                buffer.put((byte) ADDRESS).put((byte) length).put((byte) i);
+            if (address.isPresent() && buffer.remaining() >= FIELD_HEADER_LENGTH + length) {
+                buffer.put((byte) TAG_ADDRESS).put((byte) length).put((byte) i);
                 if (address.get().isV4()) {
                     buffer.putInt(address.get().v4Bits());
                 } else {
@@ -185,29 +188,29 @@ public final class MemberMetaCodec {
         if (nodes.isEmpty()) {
             return at;
         }
-        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEAD);
+        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
         nodes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .limit(Absence.MOST)
-                .forEach(one -> {
-                    int age = Math.clamp(one.getValue() / AGE_SECONDS, 0, 0xff);
-                    value.putInt(one.getKey()).put((byte) age);
+                .forEach(entry -> {
+                    int age = Math.clamp(entry.getValue() / AGE_SECONDS, 0, 0xff);
+                    value.putInt(entry.getKey()).put((byte) age);
                 });
-        target[at] = STANDS_IN;
-        target[at + 1] = (byte) (value.position() - at - FIELD_HEAD);
+        target[at] = TAG_STANDS_IN;
+        target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
         return value.position();
     }
 
     // Writes the lowest digests first, so that all speakers omit the same ones.
     private static int writeServicesFirst(byte[] target, int at, Set<Integer> digests) {
-        int most = Math.min(MAX_FIELD, MAX_LENGTH - at - FIELD_HEAD) / DIGEST;
-        if (digests.isEmpty() || most <= 0) {
+        int maxCount = Math.min(MAX_FIELD_LENGTH, MAX_LENGTH - at - FIELD_HEADER_LENGTH) / DIGEST_LENGTH;
+        if (digests.isEmpty() || maxCount <= 0) {
             return at;
         }
-        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEAD);
-        digests.stream().sorted(Integer::compareUnsigned).limit(most).forEach(value::putInt);
-        target[at] = SERVICES_FIRST;
-        target[at + 1] = (byte) (value.position() - at - FIELD_HEAD);
+        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
+        digests.stream().sorted(Integer::compareUnsigned).limit(maxCount).forEach(value::putInt);
+        target[at] = TAG_SERVICES_FIRST;
+        target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
         return value.position();
     }
 
@@ -215,19 +218,19 @@ public final class MemberMetaCodec {
     private static int writeReach(byte[] target, int from, List<Interface> interfaces) {
         int at = from;
         int end = from;
-        for (Interface one : interfaces) {
-            int length = one.reach()
-                    .map(reach -> 1 + NETWORK * reach.networks().size())
+        for (Interface entry : interfaces) {
+            int length = entry.reach()
+                    .map(reach -> 1 + NETWORK_LENGTH * reach.networks().size())
                     .orElse(0);
-            if (length > MAX_FIELD || at + FIELD_HEAD + length > MAX_LENGTH) {
+            if (length > MAX_FIELD_LENGTH || at + FIELD_HEADER_LENGTH + length > MAX_LENGTH) {
                 return end;
             }
-            target[at] = REACH;
+            target[at] = TAG_REACH;
             target[at + 1] = (byte) length;
-            ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEAD);
-            one.reach().ifPresent(reach -> writeReach(value, reach));
+            ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
+            entry.reach().ifPresent(reach -> writeReach(value, reach));
             at = value.position();
-            end = one.reach().isPresent() ? at : end;
+            end = entry.reach().isPresent() ? at : end;
         }
         return end;
     }
@@ -251,12 +254,12 @@ public final class MemberMetaCodec {
         };
     }
 
-    private static boolean isLegal(byte[] name) {
-        return name.length > 0 && name.length <= MAX_NAME;
+    private static boolean isValidName(byte[] name) {
+        return name.length > 0 && name.length <= MAX_NAME_LENGTH;
     }
 
-    /** One pass over the fields after the head. */
-    private static final class Reading {
+    /** Decodes the fields after the header in one pass. */
+    private static final class Decoder {
         private final byte[] bytes;
         private final List<Interface> interfaces = new ArrayList<>();
         private final List<Optional<Reach>> reaches = new ArrayList<>();
@@ -273,23 +276,24 @@ public final class MemberMetaCodec {
         private long homesSeen;
         private final Map<Integer, Integer> standsInFor = new HashMap<>();
 
-        Reading(byte[] bytes) {
+        Decoder(byte[] bytes) {
             this.bytes = bytes;
         }
 
         MemberMeta meta() {
-            int at = HEAD;
-            while (at + FIELD_HEAD <= bytes.length && at + FIELD_HEAD + length(at) <= bytes.length) {
-                field(bytes[at], at + FIELD_HEAD, length(at));
-                at += FIELD_HEAD + length(at);
+            int at = HEADER_LENGTH;
+            while (at + FIELD_HEADER_LENGTH <= bytes.length && at + FIELD_HEADER_LENGTH + length(at) <= bytes.length) {
+                readField(bytes[at], at + FIELD_HEADER_LENGTH, length(at));
+                at += FIELD_HEADER_LENGTH + length(at);
             }
             truncated |= at < bytes.length;
-            int newest = Byte.toUnsignedInt(bytes[NEWEST_AT]);
-            int inUse = Math.min(Byte.toUnsignedInt(bytes[IN_USE_AT]), newest);
+            int newest = Byte.toUnsignedInt(bytes[NEWEST_RULES_OFFSET]);
+            int inUse = Math.min(Byte.toUnsignedInt(bytes[RULES_IN_USE_OFFSET]), newest);
             for (int i = 0; i < interfaces.size(); i++) {
-                Interface one = interfaces.get(i);
+                Interface entry = interfaces.get(i);
                 Optional<Reach> reach = i < reaches.size() ? reaches.get(i) : Optional.empty();
-                interfaces.set(i, new Interface(one.name(), one.mac(), reach, Optional.ofNullable(addresses.get(i))));
+                interfaces.set(
+                        i, new Interface(entry.name(), entry.mac(), reach, Optional.ofNullable(addresses.get(i))));
             }
             return new MemberMeta(
                     newest,
@@ -309,34 +313,36 @@ public final class MemberMetaCodec {
         }
 
         /** Unknown tags belong to a newer format and are ignored. */
-        private void field(byte tag, int at, int length) {
-            if (tag == FLAGS && length > 0) {
-                announcedAlone |= (bytes[at] & ANNOUNCED_ALONE) != 0;
-                truncated |= (bytes[at] & TRUNCATED) != 0;
-                starting |= (bytes[at] & STARTING) != 0;
-                replaced |= (bytes[at] & REPLACED) != 0;
-                open |= (bytes[at] & OPEN) != 0;
-                holdsIps |= (bytes[at] & HOLDS_IPS) != 0;
-            } else if (tag == CONTEST_REVISION && length >= Long.BYTES) {
+        private void readField(byte tag, int at, int length) {
+            if (tag == TAG_FLAGS && length > 0) {
+                announcedAlone |= (bytes[at] & FLAG_ANNOUNCED_ALONE) != 0;
+                truncated |= (bytes[at] & FLAG_TRUNCATED) != 0;
+                starting |= (bytes[at] & FLAG_STARTING) != 0;
+                replaced |= (bytes[at] & FLAG_REPLACED) != 0;
+                open |= (bytes[at] & FLAG_OPEN) != 0;
+                holdsIps |= (bytes[at] & FLAG_HOLDS_IPS) != 0;
+            } else if (tag == TAG_CONTEST_REVISION && length >= Long.BYTES) {
                 contestRevision = ByteBuffer.wrap(bytes).getLong(at);
-            } else if (tag == ADDRESS) {
+            } else if (tag == TAG_ADDRESS) {
                 readAddress(at, length);
-            } else if (tag == REACH) {
+            } else if (tag == TAG_REACH) {
                 reaches.add(length == 0 ? Optional.empty() : Optional.of(readReach(at, length)));
-            } else if (tag == SERVICES_FIRST) {
-                for (int i = at; i + DIGEST <= at + length; i += DIGEST) {
+            } else if (tag == TAG_SERVICES_FIRST) {
+                for (int i = at; i + DIGEST_LENGTH <= at + length; i += DIGEST_LENGTH) {
                     servicesFirst.add(ByteBuffer.wrap(bytes).getInt(i));
                 }
-            } else if (tag == HOMES && length >= HOMES_LENGTH) {
+            } else if (tag == TAG_HOMES && length >= HOMES_LENGTH) {
                 ByteBuffer value = ByteBuffer.wrap(bytes).position(at);
                 homesSince = value.getLong();
                 homesSeen = value.getLong();
-            } else if (tag == STANDS_IN) {
-                for (int i = at; i + STOOD_IN <= at + length && standsInFor.size() < Absence.MOST; i += STOOD_IN) {
-                    int age = Byte.toUnsignedInt(bytes[i + DIGEST]) * AGE_SECONDS;
+            } else if (tag == TAG_STANDS_IN) {
+                for (int i = at;
+                        i + STAND_IN_LENGTH <= at + length && standsInFor.size() < Absence.MOST;
+                        i += STAND_IN_LENGTH) {
+                    int age = Byte.toUnsignedInt(bytes[i + DIGEST_LENGTH]) * AGE_SECONDS;
                     standsInFor.put(ByteBuffer.wrap(bytes).getInt(i), age);
                 }
-            } else if (tag == INTERFACE) {
+            } else if (tag == TAG_INTERFACE) {
                 readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);
             }
         }
@@ -360,7 +366,7 @@ public final class MemberMetaCodec {
                 }
             }
             List<NetworkDigest> networks = new ArrayList<>();
-            for (int i = at + 1; i + NETWORK <= at + length; i += NETWORK) {
+            for (int i = at + 1; i + NETWORK_LENGTH <= at + length; i += NETWORK_LENGTH) {
                 IpFamily family = (bytes[i] & IPV6) != 0 ? IpFamily.IPV6 : IpFamily.IPV4;
                 int prefixLength = bytes[i] & IPV6 - 1;
                 if (prefixLength <= 8 * family.byteLength()) {
@@ -376,7 +382,7 @@ public final class MemberMetaCodec {
             byte[] name = Arrays.copyOfRange(bytes, Math.min(at + MacAddress.LENGTH, end), end);
             String text = new String(name, UTF_8);
             // Java replaces invalid UTF-8, so only a valid name encodes back to the same bytes.
-            return isLegal(name) && Arrays.equals(name, text.getBytes(UTF_8))
+            return isValidName(name) && Arrays.equals(name, text.getBytes(UTF_8))
                     ? Optional.of(new Interface(text, MacAddress.ofBytes(bytes, at)))
                     : Optional.empty();
         }

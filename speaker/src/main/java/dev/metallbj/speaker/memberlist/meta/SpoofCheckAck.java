@@ -11,27 +11,27 @@ import java.util.Optional;
  * @param station the MAC address of the interface that sent the check
  */
 public record SpoofCheckAck(MacAddress station) {
-    private static final byte[] HEAD = {'m', 'l', 'j', 1};
+    private static final byte[] HEADER = {'m', 'l', 'j', 1};
 
     /** Returns the gossip message. */
     public Bytes encode() {
-        byte[] bytes = new byte[HEAD.length + MacAddress.LENGTH];
-        System.arraycopy(HEAD, 0, bytes, 0, HEAD.length);
-        station.writeTo(bytes, HEAD.length);
+        byte[] bytes = new byte[HEADER.length + MacAddress.LENGTH];
+        System.arraycopy(HEADER, 0, bytes, 0, HEADER.length);
+        station.writeTo(bytes, HEADER.length);
         return Bytes.of(bytes, 0, bytes.length);
     }
 
     /** Decodes a message; empty if it is of another type. Extra bytes belong to a later version and are ignored. */
     public static Optional<SpoofCheckAck> decode(Bytes message) {
-        if (message.length() < HEAD.length + MacAddress.LENGTH) {
+        if (message.length() < HEADER.length + MacAddress.LENGTH) {
             return Optional.empty();
         }
         byte[] bytes = message.toArray();
-        for (int i = 0; i < HEAD.length; i++) {
-            if (bytes[i] != HEAD[i]) {
+        for (int i = 0; i < HEADER.length; i++) {
+            if (bytes[i] != HEADER[i]) {
                 return Optional.empty();
             }
         }
-        return Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEAD.length)));
+        return Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEADER.length)));
     }
 }

@@ -39,7 +39,7 @@ final class MemberMetaCodecTest {
         return NetworkDigest.containing(IpAddress.parse(address), prefixLength);
     }
 
-    /** Bytes as they are written, and what they mean. */
+    /** Returns encodings and the metadata that they stand for. */
     static Stream<Arguments> vectors() {
         return Stream.of(
                 Arguments.of("6d6c6a 01 01 01  01 01 00", new MemberMeta(1, 1, false, List.of(), false)),
@@ -92,17 +92,17 @@ final class MemberMetaCodecTest {
 
     @ParameterizedTest
     @MethodSource("vectors")
-    void isWrittenAndReadAsTheTableSays(String hex, MemberMeta meta) {
+    void encodesAndDecodesTheDocumentedFormat(String hex, MemberMeta meta) {
         assertEquals(bytes(hex), MemberMetaCodec.encode(meta));
         assertEquals(Optional.of(meta), MemberMetaCodec.decode(bytes(hex)));
     }
 
-    /** Bytes that this version does not write, and what it makes of them. */
+    /** Returns encodings that this version never writes, and how it decodes them. */
     static Stream<Arguments> readOnly() {
         MemberMeta plain = new MemberMeta(3, 2, false, List.of(), false);
         MemberMeta cut = new MemberMeta(3, 2, false, List.of(), true);
         return Stream.of(
-                Arguments.of("the head alone", "6d6c6a 01 03 02", plain),
+                Arguments.of("only the header", "6d6c6a 01 03 02", plain),
                 Arguments.of("a newer format", "6d6c6a 09 03 02  01 01 00", plain),
                 Arguments.of("an unknown tag", "6d6c6a 01 03 02  7f 03 010203  01 01 00", plain),
                 Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 c0", plain),
@@ -111,14 +111,14 @@ final class MemberMetaCodecTest {
                 Arguments.of("flags twice", "6d6c6a 01 03 02  01 01 02  01 01 00", cut),
                 Arguments.of(
                         "more in use than known", "6d6c6a 01 02 07", new MemberMeta(2, 2, false, List.of(), false)),
-                Arguments.of("half a field head", "6d6c6a 01 03 02  01", cut),
+                Arguments.of("half a field header", "6d6c6a 01 03 02  01", cut),
                 Arguments.of("a length beyond the end", "6d6c6a 01 03 02  01 ff 00", cut),
                 Arguments.of("an interface without name", "6d6c6a 01 03 02  02 06 02005e005301", cut),
                 Arguments.of("half a MAC", "6d6c6a 01 03 02  02 03 02005e", cut),
-                Arguments.of("a reach of no interface", "6d6c6a 01 03 02  03 01 03", plain),
+                Arguments.of("a reach without an interface", "6d6c6a 01 03 02  03 01 03", plain),
                 Arguments.of("half a digest", "6d6c6a 01 03 02  04 03 010203", plain),
                 Arguments.of(
-                        "a prefix length that is none, and half a network",
+                        "an invalid prefix length, and half a network",
                         "6d6c6a 01 03 02  02 0a 02005e005301 65746830  03 0a fd 21 c6336400 18 c63364",
                         new MemberMeta(
                                 3,
@@ -129,7 +129,7 @@ final class MemberMetaCodecTest {
                                 false)),
                 Arguments.of("an empty interface", "6d6c6a 01 03 02  02 00", cut),
                 Arguments.of("a name of 16 bytes", "6d6c6a 01 03 02  02 16 02005e005301" + "61".repeat(16), cut),
-                Arguments.of("a name that is no UTF-8", "6d6c6a 01 03 02  02 07 02005e005301 ff", cut),
+                Arguments.of("a name that is not UTF-8", "6d6c6a 01 03 02  02 07 02005e005301 ff", cut),
                 Arguments.of(
                         "an interface after a bad one",
                         "6d6c6a 01 03 02  02 00  02 0a 02005e005301 65746830",
@@ -138,38 +138,38 @@ final class MemberMetaCodecTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("readOnly")
-    void isReadAsFarAsKnown(String what, String hex, MemberMeta meta) {
+    void decodesTheKnownFields(String what, String hex, MemberMeta meta) {
         assertEquals(Optional.of(meta), MemberMetaCodec.decode(bytes(hex)));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", // an original says nothing
+                "", // a MetalLB speaker has no metadata
                 "6d",
                 "6d6c6a",
-                "6d6c6a 01 01", // no number in use
+                "6d6c6a 01 01", // the rule set in use is missing
                 "6d6c6a 00 01 01", // there is no format 0
-                "6d6c6a 01 00 00", // a speaker of ours knows at least one rule set
+                "6d6c6a 01 00 00", // a metallb-java speaker supports at least one rule set
                 "6d6c6b 01 01 01",
-                "ff 81 a4 726f6c65 a3 6f7073", // serf's tags
+                "ff 81 a4 726f6c65 a3 6f7073", // Serf's tags
             })
-    void whatIsNotOursIsAnOriginals(String hex) {
+    void foreignMetadataIsNotDecoded(String hex) {
         assertEquals(Optional.empty(), MemberMetaCodec.decode(bytes(hex)));
         assertFalse(MemberMetaCodec.isOurs(bytes(hex)));
     }
 
     @Test
-    void asManyInterfacesAsFit() {
+    void encodesAsManyInterfacesAsFit() {
         List<Interface> many = interfaces(30);
         Bytes bytes = MemberMetaCodec.encode(new MemberMeta(1, 1, true, many, false));
         assertTrue(bytes.length() <= MemberMetaCodec.MAX_LENGTH, () -> bytes.length() + " bytes");
         assertEquals(Optional.of(new MemberMeta(1, 1, true, many.subList(0, 21), true)), MemberMetaCodec.decode(bytes));
     }
 
-    /** Ten interfaces, each in an IPv4 and three IPv6 networks; a speaker of version 0.1.0 sees the same interfaces as ever. */
+    /** Each interface has one IPv4 and three IPv6 subnets. A speaker of version 0.1.0 still sees all interfaces. */
     @Test
-    void aLargeNodeSaysAllAndAHugeOneItsInterfacesFirst() {
+    void interfacesTakePriorityOverTheirSubnets() {
         MemberMeta large = new MemberMeta(2, 2, false, reaching("enp129s0f%d", 10), false);
         assertEquals(Optional.of(large), MemberMetaCodec.decode(MemberMetaCodec.encode(large)));
 
@@ -217,7 +217,7 @@ final class MemberMetaCodecTest {
     }
 
     @Test
-    void anImpossibleNameIsLeftOutAndSaidSo() {
+    void anInvalidNameIsOmittedAndSetsTruncated() {
         List<Interface> odd = List.of(new Interface("", MAC), ETH0, new Interface("a-name-of-16-byt", MAC));
         assertEquals(
                 Optional.of(new MemberMeta(1, 1, false, List.of(ETH0), true)),
@@ -225,14 +225,14 @@ final class MemberMetaCodecTest {
     }
 
     @Test
-    void ruleNumbersOutOfRangeAreAMistakeOfTheCaller() {
+    void rejectsRuleSetNumbersOutOfRange() {
         assertThrows(IllegalArgumentException.class, () -> new MemberMeta(0, 0, false, List.of(), false));
         assertThrows(IllegalArgumentException.class, () -> new MemberMeta(256, 0, false, List.of(), false));
         assertThrows(IllegalArgumentException.class, () -> new MemberMeta(1, 2, false, List.of(), false));
         assertThrows(IllegalArgumentException.class, () -> new MemberMeta(1, -1, false, List.of(), false));
     }
 
-    /** With names of 15 bytes, the longest there are. */
+    /** Returns interfaces with the maximum name length of 15 bytes. */
     private static List<Interface> interfaces(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> new Interface("interface-%05d".formatted(i), new MacAddress(0x0200_5e00_5300L + i)))

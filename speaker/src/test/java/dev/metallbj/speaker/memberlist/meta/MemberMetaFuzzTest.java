@@ -23,7 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Seeded round trips and mutations of Meta; {@code -Dfuzz.inputs=N} sets how many. */
+/** Fuzzes the metadata codec with seeded round trips and mutations; {@code -Dfuzz.inputs=N} sets how many. */
 final class MemberMetaFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 50_000);
     private static final long SEED = Long.getLong("fuzz.seed", 512);
@@ -31,7 +31,7 @@ final class MemberMetaFuzzTest {
     private final Random random = new Random(SEED);
 
     @Test
-    void everythingComesBackOrIsSaidToBeMissing() {
+    void metadataRoundTripsOrIsMarkedTruncated() {
         int complete = 0;
         for (int i = 0; i < INPUTS; i++) {
             MemberMeta meta = meta();
@@ -63,7 +63,7 @@ final class MemberMetaFuzzTest {
     }
 
     @Test
-    void noBytesDoHarm() {
+    void mutatedMetadataNeverThrowsAndEncodesAgain() {
         int ours = 0;
         for (int i = 0; i < INPUTS; i++) {
             Bytes bytes = Bytes.of(mutated(MemberMetaCodec.encode(meta()).toArray()));
@@ -71,17 +71,17 @@ final class MemberMetaFuzzTest {
             assertEquals(MemberMetaCodec.isOurs(bytes), read.isPresent());
             if (read.isPresent()) {
                 ours++;
-                // Whatever could be read can be said again.
+                // Any decoded metadata can be encoded again.
                 MemberMeta again = MemberMetaCodec.decode(MemberMetaCodec.encode(read.get()))
                         .orElseThrow();
                 assertEquals(withoutReach(read.get()), withoutReach(again));
             }
         }
-        assertTrue(ours > INPUTS / 4, "mutations are too wild: " + ours);
+        assertTrue(ours > INPUTS / 4, "too few mutations are valid: " + ours);
         assertTrue(ours < INPUTS, "mutations have no effect");
     }
 
-    /** Without what is left out silently when there is no room. */
+    /** Removes the fields that are silently omitted when there is no room. */
     private static MemberMeta withoutReach(MemberMeta meta) {
         return new MemberMeta(
                 meta.newestRules(),
