@@ -48,13 +48,25 @@ public interface Delegate {
     /** Called when a member has died or left; its status shows which. */
     default void gone(Member member) {}
 
-    /** Receives a message that another member sent with {@link MemberlistAgent#tell}. */
+    /** Receives a message that another member sent with {@link MemberlistAgent#sendMessage}. */
+    default void messageReceived(Bytes content) {
+        told(content);
+    }
+
+    /** @deprecated Override {@link #messageReceived}, which calls this method by default. */
+    @Deprecated
     default void told(Bytes content) {}
 
     /**
      * A liveness callback. It runs before and after the agent waits, after stream work, and at least every five
      * seconds.
      */
+    default void heartbeat() {
+        turned();
+    }
+
+    /** @deprecated Override {@link #heartbeat}, which calls this method by default. */
+    @Deprecated
     default void turned() {}
 
     /**
@@ -75,6 +87,12 @@ public interface Delegate {
      *
      * @param name the peer's name
      */
+    default boolean isExpectedUp(String name) {
+        return isMissed(name);
+    }
+
+    /** @deprecated Override {@link #isExpectedUp}, which calls this method by default. */
+    @Deprecated
     default boolean isMissed(String name) {
         return false;
     }

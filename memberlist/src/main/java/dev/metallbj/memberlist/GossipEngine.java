@@ -117,7 +117,7 @@ final class GossipEngine {
     /** Returns how long the host may wait for input before the next step, in nanoseconds; zero or less for no wait. */
     long prepare() {
         try {
-            delegate.turned();
+            delegate.heartbeat();
             problems.conclude(clock.now());
         } catch (RuntimeException e) {
             backOff(e);
@@ -148,10 +148,9 @@ final class GossipEngine {
     void advanceStream(Runnable work) {
         runGuarded(() -> {
             work.run();
-            delegate
-                    .turned(); // One stream may carry the state of a whole group. Under a CPU quota, several in a row
-                               // would look like a pause, so a ping that arrived meanwhile must not wait for the next
-                               // stream.
+            delegate.turned(); // One stream may carry the state of a whole group. Under a CPU quota, several in a row
+            // would look like a pause, so a ping that arrived meanwhile must not wait for the next
+            // stream.
             ifOpen(current -> current.receive(Bounds.READING_BETWEEN));
         });
     }
@@ -175,7 +174,7 @@ final class GossipEngine {
     }
 
     private void runIteration(boolean anyReady) {
-        delegate.turned();
+        delegate.heartbeat();
         boolean anyRequest = requests.takeAny();
         if (!anyReady && !anyRequest && clock.now() < due) {
             return; // woken only for the liveness callback

@@ -40,6 +40,6 @@ record LoopClock(LongSupplier nanoTime, long origin) {
                 member.status(),
                 toNanoTime(member.since()),
                 toNanoTime(member.heardAt()),
-                member.isStranger());
+                member.isUnknown());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
  * <p>Bind failures, wrong keys and invalid input from peers never cause an exception. They are reported to the
  * {@link Delegate}, and the agent keeps running. See docs/development/gossip.md.
  */
+@SuppressWarnings("InlineMeSuggester") // the annotation would add a dependency
 public final class MemberlistAgent implements AutoCloseable {
     private static final long CLOSE_MILLIS = 1_000;
 
@@ -90,26 +91,44 @@ public final class MemberlistAgent implements AutoCloseable {
      *
      * @throws IllegalArgumentException if that is longer than 512 bytes
      */
-    public void describe(Bytes meta) {
+    public void setMetadata(Bytes meta) {
         Self.checkMeta(meta);
         requests.describe(meta);
         host.wake();
     }
 
+    /** @deprecated Use {@link #setMetadata}. */
+    @Deprecated
+    public void describe(Bytes meta) {
+        setMetadata(meta);
+    }
+
     /**
-     * Sends a message to another member's {@link Delegate#told}, in one packet that may be lost.
+     * Sends a message to another member's {@link Delegate#messageReceived}, in one packet that may be lost.
      *
      * @param content a few hundred bytes at most
      */
-    public void tell(String node, Bytes content) {
+    public void sendMessage(String node, Bytes content) {
         requests.tell(node, content);
         host.wake();
     }
 
+    /** @deprecated Use {@link #sendMessage}. */
+    @Deprecated
+    public void tell(String node, Bytes content) {
+        sendMessage(node, content);
+    }
+
     /** Sets the members from which this one would take over. They are probed more closely when they fall silent. */
-    public void successions(Set<String> nodes) {
+    public void setWatchedMembers(Set<String> nodes) {
         requests.successions(nodes);
         host.wake();
+    }
+
+    /** @deprecated Use {@link #setWatchedMembers}. */
+    @Deprecated
+    public void successions(Set<String> nodes) {
+        setWatchedMembers(nodes);
     }
 
     /**

@@ -29,6 +29,12 @@ public interface Meter {
     default void queue(int length, int awareness) {}
 
     /** Reports the round-trip time of a probe. */
+    default void probeAcked(long nanos) {
+        answered(nanos);
+    }
+
+    /** @deprecated Override {@link #probeAcked}, which calls this method by default. */
+    @Deprecated
     default void answered(long nanos) {}
 
     /** Counts a protocol event that does not change the membership. */

@@ -212,7 +212,7 @@ final class OpenMembership implements AutoCloseable {
             case Output.Exchange(Endpoint to, boolean join) -> exchanges.add(to, join);
             case Output.Joined(Member member) -> handleJoin(member);
             case Output.Updated(Member member) -> {}
-            case Output.Told(Bytes content) -> delegate.told(content);
+            case Output.Told(Bytes content) -> delegate.messageReceived(content);
             case Output.Gone(Member member) -> handleGone(member);
             case Output.NameConflict(Member known, InetAddress claimed) -> reportConflict(known, claimed);
             case Output.ExchangeRefused(String reason) -> rejection = Optional.of(reason);
@@ -232,7 +232,7 @@ final class OpenMembership implements AutoCloseable {
         if (peer != null) {
             blockedPorts.joined(peer);
         }
-        if (!member.isStranger()) {
+        if (!member.isUnknown()) {
             joinTracker.turnedUp(clock.now());
         }
     }
@@ -256,7 +256,7 @@ final class OpenMembership implements AutoCloseable {
     }
 
     private void handleAck(String node, long nanos, Output.Way way) {
-        meter.answered(nanos);
+        meter.probeAcked(nanos);
         Endpoint endpoint = joinTracker.peers().get(node);
         if (endpoint != null) {
             blockedPorts.answered(node, endpoint, way, clock.now());
@@ -306,7 +306,7 @@ final class OpenMembership implements AutoCloseable {
             blockedPorts.failed(node, stream.peer, Acquaintance.LIVE, failure, now);
         } else if (!roster.knows(node)) {
             blockedPorts.failed(node, stream.peer, Acquaintance.NONE, failure, now);
-        } else if (delegate.isMissed(node)) {
+        } else if (delegate.isExpectedUp(node)) {
             blockedPorts.failed(node, stream.peer, Acquaintance.MISSED, failure, now);
         }
     }
@@ -356,7 +356,7 @@ final class OpenMembership implements AutoCloseable {
     void confirm() {
         List<Endpoint> members = new ArrayList<>();
         for (Member member : membership.members()) {
-            if (member.isLive() && !member.isStranger() && !member.name().equals(settings.node())) {
+            if (member.isLive() && !member.isUnknown() && !member.name().equals(settings.node())) {
                 members.add(member.endpoint());
             }
         }

@@ -76,7 +76,7 @@ final class Roster {
         Set<String> present = new HashSet<>();
         for (Member member : members) {
             counts.merge(member.status(), 1, Integer::sum);
-            if (member.isStranger()) {
+            if (member.isUnknown()) {
                 continue;
             }
             present.add(member.name());

@@ -22,7 +22,7 @@ class MemberlistAgentTest {
             assertEquals(Set.of("node-2", "node-3"), one.view().peers().keySet());
             assertEquals(TestAgent.META, one.peer("node-2").meta());
             assertEquals(Parameters.FAST.shortestDetection(3), one.view().shortestDetection());
-            group.get(1).agent.describe(TestAgent.meta(2));
+            group.get(1).agent.setMetadata(TestAgent.meta(2));
             Until.holds(
                     SOON,
                     group::toString,
@@ -45,11 +45,11 @@ class MemberlistAgentTest {
             Until.sleep(100);
             int changes = one.changes.get();
             View before = one.view();
-            one.agent.describe(TestAgent.META);
+            one.agent.setMetadata(TestAgent.META);
             one.agent.open();
             one.agent.peersChanged();
-            one.agent.successions(Set.of("node-2"));
-            one.agent.successions(Set.of("node-2"));
+            one.agent.setWatchedMembers(Set.of("node-2"));
+            one.agent.setWatchedMembers(Set.of("node-2"));
             Until.sleep(300);
             assertEquals(before, one.view());
             assertEquals(changes, one.changes.get(), "published again");

@@ -114,7 +114,7 @@ class StartingTest {
             one.agent.rejoin();
             Until.holds(SOON, one::toString, () -> one.view().reception().wasLive());
             TestAgent other = group.get(1);
-            other.agent.describe(TestAgent.meta(7));
+            other.agent.setMetadata(TestAgent.meta(7));
             // The restarted member may sync with either survivor first, so both must be up to date.
             List<TestAgent> survivors = List.of(one, group.get(2));
             for (TestAgent survivor : survivors) {

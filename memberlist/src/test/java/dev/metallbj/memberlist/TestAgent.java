@@ -81,7 +81,7 @@ final class TestAgent implements AutoCloseable {
                 AgentSettings.HANDOFF_QUEUE_DEPTH,
                 Duration.ofMillis(100));
         agent = new MemberlistAgent(settings, new RecordingDelegate(peers));
-        agent.describe(META);
+        agent.setMetadata(META);
         agent.start();
     }
 

@@ -32,7 +32,7 @@ final class TestMeter implements Meter {
     }
 
     @Override
-    public void answered(long nanos) {
+    public void probeAcked(long nanos) {
         add("probe_rtt_seconds_count", 1);
     }
 

@@ -84,7 +84,7 @@ final class Node {
         return status.isGone();
     }
 
-    /** See {@link Member#isStranger}. */
+    /** See {@link Member#isUnknown}. */
     boolean isStranger() {
         return stranger;
     }

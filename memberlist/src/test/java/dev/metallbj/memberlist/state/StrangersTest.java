@@ -262,7 +262,7 @@ final class StrangersTest {
 
     private boolean isMember(String name) {
         return me.members().stream()
-                .anyMatch(member -> member.name().equals(name) && member.isLive() && !member.isStranger());
+                .anyMatch(member -> member.name().equals(name) && member.isLive() && !member.isUnknown());
     }
 
     private Member member(String name) {
@@ -273,7 +273,7 @@ final class StrangersTest {
     }
 
     private long unknownMembers() {
-        return me.members().stream().filter(Member::isStranger).count();
+        return me.members().stream().filter(Member::isUnknown).count();
     }
 
     private static boolean joined(List<Output> outputs, String name) {

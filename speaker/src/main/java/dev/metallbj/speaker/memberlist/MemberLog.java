@@ -44,7 +44,7 @@ final class MemberLog {
 
     /** Returns the log level, which depends on whether the member is a known speaker. */
     private static Level level(Member member) {
-        return member.isStranger() ? Level.DEBUG : Level.INFO;
+        return member.isUnknown() ? Level.DEBUG : Level.INFO;
     }
 
     private boolean shouldLog(Member member, long now) {

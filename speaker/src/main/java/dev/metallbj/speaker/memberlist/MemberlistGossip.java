@@ -185,19 +185,19 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     @Override
     public void describe(MemberMeta meta) {
-        agent.describe(MemberMetaCodec.encode(meta));
+        agent.setMetadata(MemberMetaCodec.encode(meta));
         ownMeta = Optional.of(meta);
         notifyObserver();
     }
 
     @Override
     public void acknowledgeSpoofCheck(String node, MacAddress station) {
-        agent.tell(node, new SpoofCheckAck(station).encode());
+        agent.sendMessage(node, new SpoofCheckAck(station).encode());
     }
 
     @Override
     public void successions(Set<String> nodes) {
-        agent.successions(nodes);
+        agent.setWatchedMembers(nodes);
     }
 
     @Override
@@ -272,13 +272,13 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         }
 
         @Override
-        public void told(Bytes content) {
+        public void messageReceived(Bytes content) {
             SpoofCheckAck.decode(content)
                     .ifPresent(ack -> callbacks.spoofCheckAcks().accept(ack.station()));
         }
 
         @Override
-        public void turned() {
+        public void heartbeat() {
             long now = nanoTime.getAsLong();
             if (pauseDetector.running(now)) {
                 // No replies are sent until the announcer has run.
@@ -316,7 +316,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         }
 
         @Override
-        public boolean isMissed(String name) {
+        public boolean isExpectedUp(String name) {
             return callbacks.isNodeUp().test(name);
         }
 

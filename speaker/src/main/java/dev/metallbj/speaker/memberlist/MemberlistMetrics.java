@@ -129,7 +129,7 @@ public final class MemberlistMetrics implements Meter {
     }
 
     @Override
-    public void answered(long nanos) {
+    public void probeAcked(long nanos) {
         roundTrips.observe(nanos);
     }
 
