@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -214,19 +215,15 @@ final class GossipEngine {
 
     private void fireTimers(long dueSince, long now) {
         try {
-            runDueTimers(dueSince, now);
+            confirmation.expire(now);
+            OpenMembership current = membership;
+            if (current != null) {
+                current.timers(dueSince, now);
+            } else if (requests.isOpen() && !requests.isLeaving() && now >= bindAt) {
+                openPort(now);
+            }
         } catch (RuntimeException e) {
             backOff(e);
-        }
-    }
-
-    private void runDueTimers(long dueSince, long now) {
-        confirmation.expire(now);
-        OpenMembership current = membership;
-        if (current != null) {
-            current.timers(dueSince, now);
-        } else if (requests.isOpen() && !requests.isLeaving() && now >= bindAt) {
-            openPort(now);
         }
     }
 
@@ -311,14 +308,10 @@ final class GossipEngine {
         ifOpen(OpenMembership::confirm);
     }
 
-    private interface Action {
-        void of(OpenMembership membership);
-    }
-
-    private void ifOpen(Action action) {
+    private void ifOpen(Consumer<OpenMembership> action) {
         OpenMembership current = membership;
         if (current != null) {
-            action.of(current);
+            action.accept(current);
         }
     }
 
@@ -371,11 +364,10 @@ final class GossipEngine {
     private boolean updateRoster(long now) {
         OpenMembership current = membership;
         boolean forget = now >= nextCleanupAt;
+        nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
         if (current == null || !forget && current.state().revision() == seenRevision) {
-            nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
             return false;
         }
-        nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
         seenRevision = current.state().revision();
         roster.update(current.state().members(), now);
         meter.members(roster.counts());

@@ -249,7 +249,7 @@ public final class Membership {
         if (nodes.suspects().isEmpty()) {
             return;
         }
-        for (Node node : nodes.suspects().copy()) {
+        for (Node node : List.copyOf(nodes.suspects())) {
             if (now >= node.suspicion().orElseThrow().deadline(node.provenAt())) {
                 rules.declareDead(node, now);
             }

@@ -4,8 +4,10 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.Versions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ final class NodeTable {
     private final Map<String, Node> nodes = new HashMap<>();
     private final ProbeGroup members;
     private final ProbeGroup unknownMembers;
-    private final Suspects suspects = new Suspects();
+    private final Set<Node> suspects = new LinkedHashSet<>();
     private long revision;
 
     NodeTable(String selfName, Listing listing, RandomGenerator random) {
@@ -151,7 +153,8 @@ final class NodeTable {
         changed();
     }
 
-    Suspects suspects() {
+    /** Returns the live set of suspects, oldest first. It saves each step a scan of all nodes. */
+    Set<Node> suspects() {
         return suspects;
     }
 

@@ -2,6 +2,7 @@ package dev.metallbj.memberlist.state;
 
 import dev.metallbj.memberlist.wire.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -100,10 +101,7 @@ final class ProbeGroup {
         }
         int chosen = Math.min(count, candidates.size());
         for (int i = 0; i < chosen; i++) {
-            int other = i + random.nextInt(candidates.size() - i);
-            Node swapped = candidates.get(other);
-            candidates.set(other, candidates.get(i));
-            candidates.set(i, swapped);
+            Collections.swap(candidates, i, i + random.nextInt(candidates.size() - i));
         }
         return candidates.subList(0, chosen);
     }

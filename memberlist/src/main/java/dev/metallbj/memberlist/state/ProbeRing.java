@@ -1,6 +1,7 @@
 package dev.metallbj.memberlist.state;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +26,7 @@ final class ProbeRing {
     /** Inserts the name at a random position. */
     void add(String name) {
         names.add(name);
-        swap(names.size() - 1, random.nextInt(names.size()));
+        Collections.swap(names, names.size() - 1, random.nextInt(names.size()));
     }
 
     void remove(String name) {
@@ -51,7 +52,7 @@ final class ProbeRing {
         }
         for (int i = 1 + random.nextInt(2); i < names.size(); i += 2) {
             if (random.nextBoolean()) {
-                swap(i - 1, i);
+                Collections.swap(names, i - 1, i);
             }
         }
     }
@@ -59,11 +60,5 @@ final class ProbeRing {
     /** Returns the next name of this round. The round must not be at its end. */
     String next() {
         return names.get(next++);
-    }
-
-    private void swap(int a, int b) {
-        String first = names.get(a);
-        names.set(a, names.get(b));
-        names.set(b, first);
     }
 }

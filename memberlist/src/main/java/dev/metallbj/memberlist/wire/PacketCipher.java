@@ -1,6 +1,7 @@
 package dev.metallbj.memberlist.wire;
 
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -88,8 +89,6 @@ final class PacketCipher {
         if (count < 1 || count > BLOCK || count > padded.length) {
             throw new Malformed(DropReason.BAD_PADDING);
         }
-        byte[] plain = new byte[padded.length - count];
-        System.arraycopy(padded, 0, plain, 0, plain.length);
-        return plain;
+        return Arrays.copyOf(padded, padded.length - count);
     }
 }

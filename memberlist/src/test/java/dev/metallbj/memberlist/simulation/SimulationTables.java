@@ -16,7 +16,7 @@ import java.util.Locale;
 public final class SimulationTables {
     private static final long SEED = 1;
     private static final double LOSS = 0.01;
-    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms");
+    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms", "sizes");
 
     private SimulationTables() {}
 

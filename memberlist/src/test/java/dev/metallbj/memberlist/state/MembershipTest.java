@@ -1,12 +1,11 @@
 package dev.metallbj.memberlist.state;
 
+import static dev.metallbj.memberlist.state.SentMessages.decode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.memberlist.wire.DatagramDecoder;
-import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.NodeState;
@@ -325,23 +324,8 @@ final class MembershipTest {
     }
 
     private static List<Message> sentTo(Endpoint endpoint, List<Output> outputs) {
-        List<Message> messages = new ArrayList<>();
-        for (Output output : outputs) {
-            if (output instanceof Output.Send(Endpoint to, List<byte[]> parts, boolean crc) && to.equals(endpoint)) {
-                messages.addAll(decode(parts));
-            }
-        }
+        List<Message> messages = SentMessages.sentTo(endpoint, outputs);
         messages.removeIf(message -> message instanceof Message.Alive);
-        return messages;
-    }
-
-    private static List<Message> decode(List<byte[]> parts) {
-        List<Message> messages = new ArrayList<>();
-        for (byte[] part : parts) {
-            messages.addAll(new DatagramDecoder(Encryption.OFF)
-                    .decode(part, 0, part.length)
-                    .messages());
-        }
         return messages;
     }
 

@@ -1,12 +1,12 @@
 package dev.metallbj.memberlist.state;
 
+import static dev.metallbj.memberlist.state.SentMessages.decode;
+import static dev.metallbj.memberlist.state.SentMessages.sentTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.memberlist.wire.DatagramDecoder;
-import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
@@ -280,26 +280,6 @@ final class StrangersTest {
         return outputs.stream()
                 .anyMatch(o -> o instanceof Output.Joined(Member member)
                         && member.name().equals(name));
-    }
-
-    private static List<Message> sentTo(Endpoint endpoint, List<Output> outputs) {
-        List<Message> messages = new ArrayList<>();
-        for (Output output : outputs) {
-            if (output instanceof Output.Send(Endpoint to, List<byte[]> parts, boolean crc) && to.equals(endpoint)) {
-                messages.addAll(decode(parts));
-            }
-        }
-        return messages;
-    }
-
-    private static List<Message> decode(List<byte[]> parts) {
-        List<Message> messages = new ArrayList<>();
-        for (byte[] part : parts) {
-            messages.addAll(new DatagramDecoder(Encryption.OFF)
-                    .decode(part, 0, part.length)
-                    .messages());
-        }
-        return messages;
     }
 
     private static Message.Alive alive(String name, Endpoint endpoint, Bytes meta, Versions versions) {

@@ -1,8 +1,8 @@
 package dev.metallbj.memberlist.state;
 
+import static dev.metallbj.memberlist.state.SentMessages.decode;
+
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.memberlist.wire.DatagramDecoder;
-import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.NodeState;
@@ -147,7 +147,7 @@ final class Transcript {
 
     private void react(Output output) {
         if (output instanceof Output.Send(Endpoint to, List<byte[]> parts, boolean crc)) {
-            for (Message message : decoded(parts)) {
+            for (Message message : decode(parts)) {
                 if (message instanceof Message.Ping ping
                         && behaviour(ping.node()).equals("answers")) {
                     later(new Input.Received(to, new Message.Ack(ping.sequence(), Bytes.EMPTY)));
@@ -177,7 +177,7 @@ final class Transcript {
     private String describe(Output output) {
         return switch (output) {
             case Output.Send(Endpoint to, List<byte[]> parts, boolean crc) ->
-                name(to) + " <- " + decoded(parts).stream().map(this::describe).collect(Collectors.joining(" + "));
+                name(to) + " <- " + decode(parts).stream().map(this::describe).collect(Collectors.joining(" + "));
             case Output.PingByStream(Endpoint to, Message.Ping ping, long giveUpAt) ->
                 name(to) + " <- by TCP: " + describe(ping);
             case Output.Exchange(Endpoint to, boolean join) ->
@@ -215,16 +215,6 @@ final class Transcript {
     /** Numbers the pings in order of appearance. */
     private String number(long sequence) {
         return "#" + numbers.computeIfAbsent(sequence, s -> numbers.size() + 1);
-    }
-
-    private static List<Message> decoded(List<byte[]> parts) {
-        List<Message> messages = new ArrayList<>();
-        for (byte[] part : parts) {
-            messages.addAll(new DatagramDecoder(Encryption.OFF)
-                    .decode(part, 0, part.length)
-                    .messages());
-        }
-        return messages;
     }
 
     private static List<String> rest(String[] words, int from) {

@@ -1,5 +1,6 @@
 package dev.metallbj.memberlist.wire;
 
+import static dev.metallbj.memberlist.wire.WireHex.hex;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -189,9 +190,5 @@ final class DatagramTest {
     void anEmptyPacketIsNotWritten() {
         DatagramEncoder encoder = new DatagramEncoder(Encryption.OFF, false);
         assertThrows(IllegalArgumentException.class, () -> encoder.encode(List.of(), false, Samples.nonce(0)));
-    }
-
-    private static String hex(String text) {
-        return Samples.text(text).toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.metallbj.memberlist.wire;
 
+import static dev.metallbj.memberlist.wire.WireHex.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -119,9 +120,5 @@ final class StreamTest {
             outcome = decoder.receive(bytes, i, Math.min(piece, bytes.length - i));
         }
         return outcome;
-    }
-
-    private static String hex(String text) {
-        return Samples.text(text).toString();
     }
 }

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.memberlist.meta;
 
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -27,11 +28,8 @@ public record SpoofCheckAck(MacAddress station) {
             return Optional.empty();
         }
         byte[] bytes = message.toArray();
-        for (int i = 0; i < HEADER.length; i++) {
-            if (bytes[i] != HEADER[i]) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEADER.length)));
+        return Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length)
+                ? Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEADER.length)))
+                : Optional.empty();
     }
 }
