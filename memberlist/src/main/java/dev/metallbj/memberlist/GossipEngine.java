@@ -149,9 +149,9 @@ final class GossipEngine {
     void advanceStream(Runnable work) {
         runGuarded(() -> {
             work.run();
-            delegate.turned(); // One stream may carry the state of a whole group. Under a CPU quota, several in a row
-            // would look like a pause, so a ping that arrived meanwhile must not wait for the next
-            // stream.
+            delegate.heartbeat();
+            // One stream may carry the state of a whole group. Under a CPU quota, several in a row would look like a
+            // pause, so a ping that arrived meanwhile must not wait for the next stream.
             ifOpen(current -> current.receive(Bounds.READING_BETWEEN));
         });
     }

@@ -50,12 +50,12 @@ final class Gossip {
             }
             lastSent = parts;
         }
-        for (Node stranger : nodes.chooseStranger(n -> receivesGossip(n, now))) {
+        for (Node unknown : nodes.chooseStranger(n -> receivesGossip(n, now))) {
             // Unknown members get a copy, so that they do not use up the retransmissions meant for real members.
             if (lastSent.isEmpty()) {
-                outbox.gossip(stranger);
+                outbox.gossip(unknown);
             } else {
-                outbox.send(stranger, lastSent);
+                outbox.send(unknown, lastSent);
             }
         }
     }

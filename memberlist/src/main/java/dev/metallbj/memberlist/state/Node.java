@@ -30,7 +30,7 @@ final class Node {
     private long kernelSeenAt = NEVER;
     private boolean acceptedStream;
     private int streamTries;
-    private boolean stranger;
+    private boolean unknown;
     private Optional<Suspicion> suspicion = Optional.empty();
     private final NodeTable table;
 
@@ -86,12 +86,12 @@ final class Node {
 
     /** See {@link Member#isUnknown}. */
     boolean isStranger() {
-        return stranger;
+        return unknown;
     }
 
     /** Called only by {@link NodeTable}. */
     void stranger(boolean isUnknown) {
-        stranger = isUnknown;
+        unknown = isUnknown;
     }
 
     long heardAt() {
@@ -226,7 +226,7 @@ final class Node {
 
     Member view() {
         return new Member(
-                name, endpoint, meta, incarnation, versions, status, since, Math.max(heardAt, hasAskedAt), stranger);
+                name, endpoint, meta, incarnation, versions, status, since, Math.max(heardAt, hasAskedAt), unknown);
     }
 
     NodeState wireState() {

@@ -65,8 +65,8 @@ final class NodeTable {
         place(node, !isSelf(node) && listing.excludes(node.name()));
     }
 
-    private void place(Node node, boolean stranger) {
-        node.stranger(stranger);
+    private void place(Node node, boolean unknown) {
+        node.stranger(unknown);
         groupOf(node).add(node);
         changed();
     }

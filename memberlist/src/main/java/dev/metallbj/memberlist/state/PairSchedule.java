@@ -17,7 +17,10 @@ import java.util.List;
  * exchange pings less often, to monitor their own path.
  */
 final class PairSchedule {
-    /** A member that sends pings may be unable to receive, so it must also ack a ping about this often, or every two periods. */
+    /**
+     * A member that sends pings may be unable to receive, so it must also ack a ping about this often, or every two
+     * periods.
+     */
     private static final long ACK_INTERVAL = Duration.ofSeconds(1).toNanos();
 
     /** The period of a pair whose members are both monitored by their neighbors. */
@@ -41,8 +44,8 @@ final class PairSchedule {
     }
 
     /**
-     * Adapts the schedule to the current members. Suspects leave the ring at once, so that a member whose neighbors fail
-     * together with it is still monitored.
+     * Adapts the schedule to the current members. Suspects leave the ring at once, so that a member whose neighbors
+     * fail together with it is still monitored.
      *
      * @param probeInterval scaled by the local health score
      */
@@ -95,8 +98,8 @@ final class PairSchedule {
 
     /**
      * Brings the exchange with a neighbor forward if it would follow too long after the exchange with the other one. A
-     * member that joins learns of both at once, so the two exchanges start out together. The limit of 4/3 of an interval
-     * is the smallest that a ring of three can keep without extra pings.
+     * member that joins learns of both at once, so the two exchanges start out together. The limit of 4/3 of an
+     * interval is the smallest that a ring of three can keep without extra pings.
      */
     private long spacingLimit(Node node) {
         int index = neighbors.indexOf(node);

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Probes the members in turn (SWIM section 3). It pings over UDP, then indirectly and over TCP, and suspects a member
  * that does not ack.
  *
- * <p>Groups of up to {@link #SMALL_GROUP_SIZE} members follow the {@link PairSchedule}. Larger groups probe one member per interval.
+ * <p>Groups of up to {@link #SMALL_GROUP_SIZE} members follow the {@link PairSchedule}. Larger groups probe one member
+ * per interval.
  */
 final class Prober {
     /** How long a late ack still counts after its probe has failed. */
@@ -168,9 +169,9 @@ final class Prober {
     private void probeUnknownMember(long now) {
         if (now >= nextUnknownProbeAt) {
             nextUnknownProbeAt = now + UNKNOWN_MEMBER_PROBE_INTERVAL;
-            Node stranger = nodes.nextStranger(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
-            if (stranger != null) {
-                startProbe(stranger, true, now);
+            Node unknown = nodes.nextStranger(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
+            if (unknown != null) {
+                startProbe(unknown, true, now);
             }
         }
     }

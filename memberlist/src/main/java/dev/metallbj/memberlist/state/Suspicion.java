@@ -50,7 +50,8 @@ final class Suspicion {
      * Starts a suspicion. Times are in nanoseconds.
      *
      * @param accuser the first node to suspect the member, which never counts as a confirmation
-     * @param expectedConfirmations how many confirmations reduce the timeout to {@code min}; below 1, it starts at {@code min}
+     * @param expectedConfirmations how many confirmations reduce the timeout to {@code min}; below 1, it starts at
+     *     {@code min}
      * @param recheckInterval the interval between rechecks; 0 if there are none
      * @param silence this node's own evidence
      */
@@ -172,8 +173,8 @@ final class Suspicion {
     /**
      * Returns when the suspect is declared dead. The normal timeout applies once enough rechecks have failed, and a
      * kernel that responded earlier has also been silent for a while. A paused process or a second-hand suspicion gets
-     * at least {@link #UNVERIFIED_TIMEOUT}. Local pauses extend the normal timeout only if there are no rechecks, because waiting
-     * input is handled before any timer.
+     * at least {@link #UNVERIFIED_TIMEOUT}. Local pauses extend the normal timeout only if there are no rechecks,
+     * because waiting input is handled before any timer.
      *
      * @param provenAt when the suspect last acked; it has at least {@code min} from then
      */

@@ -6,7 +6,8 @@ import java.util.Objects;
 /**
  * One message of the protocol, without its envelopes.
  *
- * <p>Numbers that are u32 on the wire are {@code long} here, 0 to 2^32-1. Byte fields that are absent or nil are {@link Bytes#EMPTY}.
+ * <p>Numbers that are u32 on the wire are {@code long} here, 0 to 2^32-1. Byte fields that are absent or nil are
+ * {@link Bytes#EMPTY}.
  */
 public sealed interface Message {
     /** An update about one node, which is spread by gossip. */

@@ -81,7 +81,8 @@ final class Simulation {
     }
 
     /**
-     * @param hashicorpMembers how many of the first hosts act like hashicorp/memberlist, with LAN timing and no metadata
+     * @param hashicorpMembers how many of the first hosts act like hashicorp/memberlist, with LAN timing and no
+     *     metadata
      */
     static Simulation started(int size, int hashicorpMembers, Parameters parameters, long seed) {
         Simulation simulation = new Simulation(size, parameters, seed);

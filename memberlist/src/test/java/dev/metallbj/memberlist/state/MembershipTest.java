@@ -34,11 +34,11 @@ final class MembershipTest {
 
     @Test
     void acksAPingToItsReplyAddress() {
-        Endpoint stranger = endpoint("192.0.2.99");
+        Endpoint sender = endpoint("192.0.2.99");
         Message.Ping ping = new Message.Ping(7, "me", new ReplyTo(Bytes.of(OTHER.address()), 7946, "other"));
-        assertEquals(List.of(new Message.Ack(7, Bytes.EMPTY)), sentTo(OTHER, receive(stranger, ping)));
+        assertEquals(List.of(new Message.Ack(7, Bytes.EMPTY)), sentTo(OTHER, receive(sender, ping)));
         Message.Ping short7 = new Message.Ping(7, "", ReplyTo.SENDER);
-        assertEquals(List.of(new Message.Ack(7, Bytes.EMPTY)), sentTo(stranger, receive(stranger, short7)));
+        assertEquals(List.of(new Message.Ack(7, Bytes.EMPTY)), sentTo(sender, receive(sender, short7)));
     }
 
     @Test

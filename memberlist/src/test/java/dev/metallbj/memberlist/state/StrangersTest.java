@@ -52,12 +52,12 @@ final class StrangersTest {
         int bytes = MessageEncoder.encode(me.localState(false)).length;
         assertTrue(bytes < 1.2 * NodeTable.MAX_STRANGERS, bytes + " bytes in a push/pull");
         assertTrue(me.queued() <= 2 + unknownMembers(), me.queued() + " queued broadcasts");
-        for (Member stranger : me.members()) {
+        for (Member unknown : me.members()) {
             receive(new Message.Alive(
                     2,
-                    stranger.name(),
-                    Bytes.of(stranger.endpoint().address()),
-                    stranger.endpoint().port(),
+                    unknown.name(),
+                    Bytes.of(unknown.endpoint().address()),
+                    unknown.endpoint().port(),
                     Bytes.of(new byte[512]),
                     Versions.MEMBERLIST));
         }

@@ -91,8 +91,8 @@ final class FieldReader {
 
     /** Reports all fields that were not read as unknown. */
     void reportUnknownFields() {
-        fields.forEach((name, value) -> problems.accept(
-                truncate(name) + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
+        fields.forEach((name, value) -> problems.accept(Truncation.truncate(name, MAX_VALUE_LENGTH)
+                + ": unknown field, ignored; use memberlist parameter names such as ProbeInterval"));
     }
 
     /** Formats a duration in the syntax of the file. */
@@ -105,8 +105,8 @@ final class FieldReader {
     }
 
     private void reject(String name, JsonNode value, String expected, String fallback) {
-        problems.accept(name + ": " + truncate(value.toString()) + " is not valid; it must be " + expected
-                + ". The default " + fallback + " is used");
+        problems.accept(name + ": " + Truncation.truncate(value.toString(), MAX_VALUE_LENGTH)
+                + " is not valid; it must be " + expected + ". The default " + fallback + " is used");
     }
 
     private static Optional<Duration> parse(String text) {
@@ -115,9 +115,5 @@ final class FieldReader {
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Optional.empty();
         }
-    }
-
-    private static String truncate(String text) {
-        return Truncation.truncate(text, MAX_VALUE_LENGTH);
     }
 }

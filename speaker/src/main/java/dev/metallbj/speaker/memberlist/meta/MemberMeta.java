@@ -41,7 +41,8 @@ public record MemberMeta(
      * What a speaker of rule set 4 reports about the IPs that it has taken over (behaviour 5.9 and 7.3).
      *
      * @param holdsIps whether it announces IPs that it took over from a failed node, and whose home it is not yet
-     * @param contestRevision the newest resourceVersion that it had read when another speaker last claimed one of its IPs
+     * @param contestRevision the newest resourceVersion that it had read when another speaker last claimed one of its
+     *     IPs
      */
     public record Takeovers(boolean holdsIps, long contestRevision) {
         public static final Takeovers NONE = new Takeovers(false, 0);
