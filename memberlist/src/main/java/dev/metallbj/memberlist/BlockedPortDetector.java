@@ -16,10 +16,10 @@ final class BlockedPortDetector {
     /** Long enough for a process to start or a host to boot. */
     private static final long TCP_GRACE_PERIOD = Duration.ofSeconds(30).toNanos();
 
-    /** A CPU-throttled member may also respond over TCP first, but not for this long. */
-    private static final long UDP_GRACE_PERIOD = Duration.ofSeconds(60).toNanos();
+    /** Can be short, because a late UDP ack from an overloaded member restarts it; see {@link #udpAcked}. */
+    private static final long UDP_GRACE_PERIOD = Duration.ofSeconds(8).toNanos();
 
-    private static final int MIN_INDIRECT_ACKS = 10;
+    private static final int MIN_INDIRECT_ACKS = 5;
 
     /** Long enough for the source of the peer list to notice that a host has failed. */
     private static final long MISSING_PEER_GRACE_PERIOD = Duration.ofSeconds(90).toNanos();
@@ -32,7 +32,7 @@ final class BlockedPortDetector {
     private final Map<String, IndirectAcks> indirectAcks = new HashMap<>();
 
     /** Counts consecutive acks that arrived over TCP or through another member. */
-    private record IndirectAcks(long since, int count) {}
+    private record IndirectAcks(Endpoint peer, long since, int count) {}
 
     BlockedPortDetector(ProblemLog problems) {
         this.problems = problems;
@@ -49,6 +49,21 @@ final class BlockedPortDetector {
     /** Records that a listed peer has become a member. */
     void joined(Endpoint peer) {
         silentSince.remove(peer);
+        indirectAcks.values().removeIf(acks -> acks.peer.equals(peer));
+    }
+
+    /** Records a UDP ack. Even if TCP was faster and the probe is over, the ack proves that UDP works both ways. */
+    void udpAcked(Endpoint peer) {
+        if (indirectAcks.isEmpty()) {
+            return;
+        }
+        indirectAcks.entrySet().removeIf(entry -> {
+            boolean isFromPeer = entry.getValue().peer.equals(peer);
+            if (isFromPeer) {
+                problems.over(Problem.UDP_BLOCKED, entry.getKey());
+            }
+            return isFromPeer;
+        });
     }
 
     /** Records a successful push/pull sync. */
@@ -126,8 +141,8 @@ final class BlockedPortDetector {
             problems.over(Problem.UDP_BLOCKED, node);
             return;
         }
-        IndirectAcks before = indirectAcks.getOrDefault(node, new IndirectAcks(now, 0));
-        IndirectAcks after = new IndirectAcks(before.since, before.count + 1);
+        IndirectAcks before = indirectAcks.getOrDefault(node, new IndirectAcks(peer, now, 0));
+        IndirectAcks after = new IndirectAcks(peer, before.since, before.count + 1);
         indirectAcks.put(node, after);
         if (after.count >= MIN_INDIRECT_ACKS && now - after.since >= UDP_GRACE_PERIOD) {
             problems.report(

@@ -243,6 +243,7 @@ final class GossipEngine {
                     meta,
                     host);
             membership = opened;
+            problems.over(Problem.BIND_FAILED, settings.endpoint());
             LOG.atInfo().addKeyValue("address", settings.endpoint().toString()).log("memberlist port is open");
             opened.nodesAre(nodes);
             opened.successionsAre(successions);

@@ -168,6 +168,9 @@ final class OpenMembership implements AutoCloseable {
     }
 
     private void dispatch(Input.Received input) {
+        if (input.message() instanceof Message.Ack) {
+            blockedPorts.udpAcked(input.from());
+        }
         if (!(input.message() instanceof Message.News)) {
             step(input);
         } else if (!handoff.add(input)) {

@@ -55,13 +55,34 @@ class BlockedPortDetectorTest {
 
     @Test
     void reportsBlockedUdpIfAllAcksAreIndirect() {
-        for (int second = 0; second < 60; second += 2) {
+        for (int second = 0; second < 8; second += 2) {
             detector.answered("node-2", PEER, second % 4 == 0 ? Way.STREAM : Way.RELAYED, second * SECOND);
         }
         assertEquals(List.of(), reports, "the member may only be throttled");
-        detector.answered("node-2", PEER, Way.STREAM, 60 * SECOND);
+        detector.answered("node-2", PEER, Way.STREAM, 8 * SECOND);
         assertEquals(1, reports.size());
         assertTrue(reports.getFirst().contains("UDP to 192.0.2.2:7946"), reports::toString);
+    }
+
+    @Test
+    void anOverloadedMemberWhoseUdpAcksArriveLateIsNotReported() {
+        for (int second = 0; second < 300; second++) {
+            detector.answered("node-2", PEER, Way.STREAM, second * SECOND);
+            if (second % 7 == 0) {
+                detector.udpAcked(PEER);
+            }
+        }
+        assertEquals(List.of(), presentAt(300 * SECOND));
+    }
+
+    @Test
+    void aRestartedMemberStartsWithoutMissedUdpAcks() {
+        for (int second = 0; second < 7; second++) {
+            detector.answered("node-2", PEER, Way.STREAM, second * SECOND);
+        }
+        detector.joined(PEER);
+        detector.answered("node-2", PEER, Way.STREAM, 30 * SECOND);
+        assertEquals(List.of(), presentAt(30 * SECOND));
     }
 
     @Test
