@@ -55,7 +55,7 @@ final class CommandRouter {
         return source.diagnose(_ -> false);
     }
 
-    /** The first Service of a shared IP decides for all of them, so their endpoints are needed too. */
+    /** Also reads the endpoints of Services with a shared IP, because the first Service of an IP decides for all. */
     private Diagnosis diagnose(ServiceKey key) throws InterruptedException {
         return source.diagnose(service -> service.key().equals(key) || (service.sharesIp() && service.isLocal()));
     }

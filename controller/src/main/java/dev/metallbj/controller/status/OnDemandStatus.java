@@ -46,6 +46,8 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
     private boolean isClosed;
 
     /**
+     * Creates the status source without opening a session.
+     *
      * @param watches starts new watches
      * @param reopen the command that forwards the page's port
      * @param linger how long the watches stay open after the last request

@@ -32,7 +32,6 @@ public final class ProblemMetrics {
     private long version;
     private long expiresAt = System.nanoTime();
 
-    /** Declares the metric. */
     public ProblemMetrics(SnapshotCollector collector, Metrics metrics) {
         this.collector = collector;
         gauge = metrics.gauge(
@@ -61,7 +60,9 @@ public final class ProblemMetrics {
     private void update() {
         Diagnosis diagnosis = Diagnosis.of(collector.collect(_ -> OnDemandState.NOT_WATCHED), observedSince);
         Map<List<String>, Long> counts = new HashMap<>();
-        diagnosis.problems().forEach(one -> counts.merge(List.of("" + one.code(), "" + one.level()), 1L, Long::sum));
+        diagnosis
+                .problems()
+                .forEach(problem -> counts.merge(List.of("" + problem.code(), "" + problem.level()), 1L, Long::sum));
         series.removeAll(counts.keySet());
         series.forEach(labels -> gauge.remove(labels.toArray(String[]::new)));
         counts.forEach((labels, count) -> gauge.set(count, labels.toArray(String[]::new)));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of a request. If a parameter is repeated, the last value counts. */
 record Query(Map<String, String> parameters) {
-    /** @param raw the undecoded query string, or null if there is none */
+    /** Parses an undecoded query string, which is null if the request has none. */
     static Query parse(@Nullable String raw) throws RequestException {
         Map<String, String> parameters = new HashMap<>();
         for (String parameter : raw == null ? new String[0] : raw.split("&", -1)) {

@@ -25,7 +25,7 @@ final class StatusSession implements AutoCloseable {
     private static final Duration UNHEALTHY_REFRESH_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SETTLE_POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** After a refresh, the page waits this many times as long as it took. That bounds the CPU share in a large cluster. */
+    /** After a refresh, the page waits this many times as long as it took. That bounds the CPU share. */
     private static final int PAUSE_FACTOR = 3;
 
     private static final int IDLE_PAUSE_FACTOR = 20;

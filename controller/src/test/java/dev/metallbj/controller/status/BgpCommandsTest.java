@@ -100,7 +100,7 @@ class BgpCommandsTest {
     }
 
     @Test
-    void whyThereIsNoRoute() {
+    void whyExplainsAMissingRoute() {
         web.routedBy();
         web.local();
         cluster.run(WHY).has(1, "no ready endpoints");
@@ -130,7 +130,7 @@ class BgpCommandsTest {
     }
 
     @Test
-    void remainingRoutes() {
+    void whatIfListsTheRemainingRoutes() {
         cluster.run("/what-if?node=a").has(0, "shop/web 198.18.0.1 b,c b,c");
         web.routedBy("a");
         cluster.run("/what-if?node=a").has(1, "1 would have no other route", "198.18.0.1 a none");
@@ -147,7 +147,7 @@ class BgpCommandsTest {
     }
 
     @Test
-    void inconsistentObjects() {
+    void inconsistentBgpObjectsAreReported() {
         cluster.peers.put("spare", TestCluster.START);
         advertise("typo", Set.of("tro"));
         cluster.report("b").configError = "no such BFDProfile";

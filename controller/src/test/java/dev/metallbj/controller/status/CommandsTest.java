@@ -25,7 +25,7 @@ class CommandsTest {
     private final TestService web = cluster.service("web").on("a");
 
     @Test
-    void status() {
+    void statusListsNodesAndPoolsBelowTheSummary() {
         assertEquals(new Output(0, """
                 1 of 1 IP announced
 
@@ -42,7 +42,7 @@ class CommandsTest {
     }
 
     @Test
-    void services() {
+    void servicesFiltersByNamespacePoolAndNode() {
         cluster.service("mail").on("b");
         assertEquals(new Output(0, """
                 NAME   IP           POOL   NODE   PEERS   STATE       AGE
@@ -60,7 +60,7 @@ class CommandsTest {
     }
 
     @Test
-    void who() {
+    void whoShowsTheServiceNodeAndMacOfAnIp() {
         assertEquals(new Output(0, """
                 198.18.0.1 is announced by a.
 
@@ -74,7 +74,7 @@ class CommandsTest {
     }
 
     @Test
-    void why() {
+    void whyExplainsThePlacementOnEachNode() {
         cluster.node("b", true, true, Map.of());
         cluster.node("d", true, false, Map.of());
         assertEquals(new Output(0, """
@@ -116,7 +116,7 @@ class CommandsTest {
     }
 
     @Test
-    void whyForServicesThatAreNotManaged() {
+    void whyExplainsServicesThatAreNotManaged() {
         ServiceKey key = new ServiceKey("shop", "other");
         cluster.unmanaged.put(key, new UnmanagedService(key, "ClusterIP", ""));
         cluster.run("/why?service=shop/other").has(1, "has type ClusterIP");
@@ -127,7 +127,7 @@ class CommandsTest {
     }
 
     @Test
-    void whatIf() {
+    void whatIfPredictsMovesAndOutages() {
         web.local("a", "c");
         cluster.service("lonely").on("a").local("a");
         assertEquals(new Output(1, """

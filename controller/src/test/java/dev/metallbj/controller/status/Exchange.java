@@ -21,7 +21,7 @@ final class Exchange extends HttpExchange {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private int status;
 
-    /** @param host of the header; empty = none */
+    /** Creates a request, without a Host header if {@code host} is empty. */
     Exchange(String method, URI target, String host) {
         this.method = method;
         this.target = target;

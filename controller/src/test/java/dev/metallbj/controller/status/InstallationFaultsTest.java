@@ -46,7 +46,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void brokenSpeakers() {
+    void crashingAndSilentSpeakersAreReported() {
         cluster.speaker("a", false, cluster.now, "CrashLoopBackOff");
         cluster.reports.remove("b");
         cluster.report("c").version = "";
@@ -66,7 +66,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void noSpeakerAtAll() {
+    void havingNoSpeakersIsAnErrorOnlyIfThereAreAdvertisements() {
         cluster.speakers.clear();
         cluster.waitForGracePeriod();
         assertEquals(List.of("error no-speakers"), cluster.problems());
@@ -75,7 +75,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void aNodeWithoutASpeaker() {
+    void aNodeWithoutASpeakerIsReportedOnlyIfItShouldHaveOne() {
         cluster.node("d", true, false, Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", "amd64"));
         daemonSet(3, 3);
         assertEquals(List.of(), cluster.problems(), "a selector or a taint keeps it away");
@@ -88,7 +88,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void differentVersions() {
+    void aSpeakerWithAnotherVersionIsNamed() {
         cluster.report("c").version = "0.9.0";
         cluster.run("/doctor").has(1, "0.9.0 on c");
         cluster.run("/version?client=1.1")
@@ -96,7 +96,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void problemsThatSpeakersReport() {
+    void reportedProblemsAreShownWithoutTheirSymptoms() {
         cluster.reportProblem("a", false, "GossipUdpBlocked", "b", "member b responds over TCP only");
         cluster.reportProblem("a", true, "SomethingNew", "eth0", "it is broken");
         cluster.reportProblem("a", false, "FramesBlocked", "eth0", "a symptom of the blocked UDP port");
@@ -121,7 +121,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void poolsWithoutAnAdvertisement() {
+    void aPoolWithoutAnAdvertisementIsAnErrorOnlyIfItIsUsed() {
         cluster.service("web");
         cluster.pools = List.of(cluster.pools.getFirst(), TestCluster.pool("spare", "192.0.2.200", "192.0.2.210"));
         cluster.advertisements = List.of(TestCluster.advertisement("typo", List.of("hom"), List.of(), List.of()));
@@ -134,7 +134,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void poolsThatNoNodeMayAnnounce() throws InvalidTextException {
+    void aPoolThatNoNodeMayAnnounceIsReported() throws InvalidTextException {
         LabelSelector rack = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", "9")));
         cluster.advertisements = List.of(TestCluster.advertisement("rack", List.of(), List.of(rack), List.of()));
         assertEquals(List.of("warning no-node/home"), cluster.problems());
@@ -150,7 +150,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void aPoolWithNodeAddresses() {
+    void nodeAddressesInAPoolAreListed() {
         cluster.pools = List.of(TestCluster.pool("home", "192.0.2.2", "192.0.2.110"));
         cluster.run("/doctor").has(1, "contains node addresses: 192.0.2.2 (b), 192.0.2.3 (c).");
     }
@@ -163,7 +163,7 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void theInstallation() {
+    void eachInstallationFaultIsItsOwnProblem() {
         cluster.namespaceLabels = Map.of("pod-security.kubernetes.io/enforce", "baseline");
         cluster.readinessProblems.add("webhooks: no certificate yet");
         cluster.polled = new OnDemandState.Polled(

@@ -10,11 +10,13 @@ import dev.metallbj.controller.status.TestCluster.TestService;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.render.Overview;
+import dev.metallbj.controller.status.row.NodeRow;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.text.ProblemFormats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,14 +71,14 @@ class ServiceFaultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void noEndpoints(int count) {
+    void missingEndpointsAreOneWarning(int count) {
         services(count, service -> service.endpoints = Set.of());
         assertEveryView("warning no-endpoints", 1, "not announced: no ready endpoints.");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void onlyPodOnAnExcludedNode(int count) {
+    void aLocalPodOnAnExcludedNodeNamesTheLabel(int count) {
         services(count, service -> service.local("c"));
         cluster.node("c", true, false, Map.of(NodeView.EXCLUDE_LABEL, ""));
         assertEveryView(
@@ -89,7 +91,7 @@ class ServiceFaultsTest {
     }
 
     @Test
-    void aStatusOfADeadNodeIsNotBelievedWhileTheNodeIsStillReady() {
+    void theStatusOfADeadNodeIsIgnoredWhileTheNodeIsStillReady() {
         cluster.service("s0").on("b").local("b");
         kill("b");
         assertEquals(List.of("error no-local-endpoint/no_live_speaker", "warning node-down/b"), cluster.problems());
@@ -104,7 +106,7 @@ class ServiceFaultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void completedFailover(int count) {
+    void aCompletedFailoverIsOneWarning(int count) {
         services(count, service -> service.on("a"));
         kill("b");
         cluster.services.keySet().forEach(key -> cluster.moved(key.name(), "b", "a", "failover", 300));
@@ -142,7 +144,7 @@ class ServiceFaultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void addressConflict(int count) {
+    void anIpConflictNamesTheOtherHost(int count) {
         services(
                 count,
                 service -> cluster.reportProblem(
@@ -162,9 +164,25 @@ class ServiceFaultsTest {
         cluster.run("/who?address=198.18.0.1").has(1, cause);
     }
 
+    @Test
+    void mergedConflictsMarkEveryReportingNodeAndQuoteAReportWithDetails() {
+        cluster.reportProblem(
+                "a",
+                true,
+                "AddressConflict",
+                "198.18.0.2",
+                ProblemFormats.formatConflict(new ProblemFormats.ConflictingHost("02:00:00:00:00:99", "eth0")));
+        cluster.reportProblem("b", true, "AddressConflict", "198.18.0.1", "");
+        services(2, _ -> {});
+        assertEveryView("error AddressConflict", 1, "MAC 02:00:00:00:00:99");
+        assertEquals(
+                List.of(Level.ERROR, Level.ERROR, Level.OK),
+                cluster.overview("").nodes().stream().map(NodeRow::level).toList());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void misspelledAnnotation(int count) {
+    void aMisspelledAnnotationSuggestsTheRightOne(int count) {
         services(count, service -> service.on("a").unknownAnnotations = List.of("metallb.io/adress-pool"));
         assertEveryView(
                 "warning unknown-annotation/metallb.io/adress-pool", 0, "did you mean metallb.io/address-pool?");
@@ -172,7 +190,7 @@ class ServiceFaultsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void exhaustedPool(int count) {
+    void aFullPoolIsAnErrorOnlyIfServicesArePending(int count) {
         cluster.usage = new ClusterSnapshot.PoolUsage(256, 0, 0, 0);
         assertEquals(List.of(), cluster.problems(), "a full pool is often intended");
         IntStream.range(0, count)
@@ -213,7 +231,7 @@ class ServiceFaultsTest {
     }
 
     @Test
-    void rejectedStatusWrite() {
+    void aRejectedStatusWriteIsTheReasonForAPendingService() {
         cluster.service("s0").addresses = List.of();
         assertEquals(List.of(), cluster.problems(), "a new Service is pending for a moment");
         cluster.waitForGracePeriod();

@@ -27,16 +27,16 @@ class StatusHandlerTest {
     private final StatusHandler page = new StatusHandler(cluster);
 
     @BeforeEach
-    void serve() {
+    void addService() {
         cluster.service("web").on("a").addresses = List.of("192.0.2.1");
     }
 
     private Exchange get(String target) throws IOException {
-        return ask("GET", URI.create(target), HOST).orElseThrow();
+        return send("GET", URI.create(target), HOST).orElseThrow();
     }
 
-    /** Empty where nothing is. */
-    private Optional<Exchange> ask(String method, URI target, String host) throws IOException {
+    /** Sends a request. Returns empty if the path has no handler. */
+    private Optional<Exchange> send(String method, URI target, String host) throws IOException {
         Exchange exchange = new Exchange(method, target, host);
         var handler = page.at(target.getPath() == null ? "" : target.getPath());
         if (handler.isEmpty()) {
@@ -47,10 +47,10 @@ class StatusHandlerTest {
     }
 
     @Test
-    void theOverviewIsWhatThePageReads() throws IOException {
-        Exchange answer = get("/overview?after=x-1");
-        assertEquals("application/json", answer.getResponseHeaders().getFirst("Content-Type"));
-        JsonNode json = new ObjectMapper().readTree(answer.text());
+    void theOverviewHasTheFieldsThatThePageReads() throws IOException {
+        Exchange response = get("/overview?after=x-1");
+        assertEquals("application/json", response.getResponseHeaders().getFirst("Content-Type"));
+        JsonNode json = new ObjectMapper().readTree(response.text());
         assertTrue(json.path("whole").asBoolean());
         assertEquals("ok", json.at("/health/level").asText());
         assertEquals("announced", json.at("/services/0/state").asText());
@@ -75,29 +75,29 @@ class StatusHandlerTest {
                 "/who?address=x                      | 400 | '\"x\" is not an IP address, such as 192.0.2.1 or 2001:db8::1'",
                 "/what-if?node=z                     | 404 | 'node \"z\" not found; the nodes are a, b and c'",
             })
-    void commands(String target, int status, String firstLine) throws IOException {
-        Exchange answer = get(target);
-        assertEquals(firstLine, answer.text().lines().findFirst().orElse(""));
-        assertEquals(status, answer.getResponseCode());
+    void commandsRespondWithTheirStatusAndExitCode(String target, int status, String firstLine) throws IOException {
+        Exchange response = get(target);
+        assertEquals(firstLine, response.text().lines().findFirst().orElse(""));
+        assertEquals(status, response.getResponseCode());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "LOCALHOST:1", "127.0.0.1:7480", "[::1]:7480"})
     void loopbackHostNamesAreAccepted(String host) throws IOException {
-        assertEquals(200, ask("GET", URI.create("/status"), host).orElseThrow().getResponseCode());
+        assertEquals(200, send("GET", URI.create("/status"), host).orElseThrow().getResponseCode());
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "page.example", "localhost.page.example", "127.0.0.1.page.example:7480", "localhost:7480x"})
     void otherHostNamesAreRejected(String host) throws IOException {
-        Exchange answer = ask("GET", URI.create("/overview"), host).orElseThrow();
-        assertEquals(403, answer.getResponseCode());
-        assertFalse(answer.text().contains("192.0.2.1"));
+        Exchange response = send("GET", URI.create("/overview"), host).orElseThrow();
+        assertEquals(403, response.getResponseCode());
+        assertFalse(response.text().contains("192.0.2.1"));
     }
 
     @Test
-    void thePageHasItsFilesAndNothingElse() throws IOException {
+    void onlyThePagesOwnFilesAreServed() throws IOException {
         assertTrue(get("/").text().contains("<html"));
         assertEquals(
                 "text/javascript; charset=utf-8",
@@ -108,9 +108,8 @@ class StatusHandlerTest {
         }
     }
 
-    /** Whatever is asked: an answer in order, nothing from elsewhere, and nothing for other hosts. */
     @Test
-    void anyRequest() throws IOException {
+    void randomRequestsGetAValidStatusAndSecurityHeaders() throws IOException {
         long seed = Long.getLong("fuzz.seed", 20_260_101L);
         Random random = new Random(seed);
         List<String> parts = List.of(
@@ -162,20 +161,20 @@ class StatusHandlerTest {
             String host = hosts.get(random.nextInt(hosts.size()));
             String where = "seed " + seed + ": " + target + " at " + host;
             try {
-                Optional<Exchange> answer =
-                        ask(random.nextBoolean() ? "GET" : "HEAD", new URI(target.toString()), host);
-                answer.ifPresent(one -> {
+                Optional<Exchange> response =
+                        send(random.nextBoolean() ? "GET" : "HEAD", new URI(target.toString()), host);
+                response.ifPresent(exchange -> {
                     boolean isLocal = host.equals(HOST) || host.equals("[::1]");
                     assertTrue(
-                            (isLocal ? Set.of(200, 400, 404) : Set.of(403)).contains(one.getResponseCode()),
-                            () -> where + ": " + one.getResponseCode());
-                    assertEquals("nosniff", one.getResponseHeaders().getFirst("X-Content-Type-Options"), where);
-                    assertTrue(one.getResponseHeaders().containsKey("Content-Security-Policy"), where);
+                            (isLocal ? Set.of(200, 400, 404) : Set.of(403)).contains(exchange.getResponseCode()),
+                            () -> where + ": " + exchange.getResponseCode());
+                    assertEquals("nosniff", exchange.getResponseHeaders().getFirst("X-Content-Type-Options"), where);
+                    assertTrue(exchange.getResponseHeaders().containsKey("Content-Security-Policy"), where);
                 });
-            } catch (URISyntaxException refusedBefore) {
-                // by the port, which never asks the page then
-            } catch (RuntimeException failed) {
-                throw new AssertionError(where, failed);
+            } catch (URISyntaxException e) {
+                // The HTTP server rejects such a request before it reaches the handler.
+            } catch (RuntimeException e) {
+                throw new AssertionError(where, e);
             }
         }
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** Checks that BGP sessions are up and that advertisements have peers, and explains missing routes. */
 final class BgpChecks {
-    /** By then, the speakers have tried a new peer and reported the result. */
+    /** The time for the speakers to try a new peer and report the result. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_REASONS = 3;
@@ -115,11 +115,12 @@ final class BgpChecks {
                 .findFirst()
                 .or(() -> noNode(context.snapshot, service.pool(), context.bgp.advertisements(service)))
                 .or(() -> context.reported(service, ProblemCode.ADDRESS_FAMILY_NOT_CARRIED))
-                .or(() -> noRoute(context, context.snapshot, service))
+                .or(() -> noRoute(context, service))
                 .map(cause -> cause.withLevel(Level.ERROR));
     }
 
-    private static Optional<Cause> noRoute(CheckContext context, ClusterSnapshot snapshot, ServiceInfo service) {
+    private static Optional<Cause> noRoute(CheckContext context, ServiceInfo service) {
+        ClusterSnapshot snapshot = context.snapshot;
         if (!context.hasPersisted(service.key()) || context.nodes.isAnyRestarting()) {
             return Optional.empty();
         }
@@ -130,8 +131,8 @@ final class BgpChecks {
         }
         // The nodes that pass the most conditions show what is missing.
         Obstacle last = nodes.lastKey();
-        boolean areWritten = !snapshot.hasElapsed(snapshot.bgp().lastRouteChange(), Diagnosis.GRACE_PERIOD);
-        if (last == Obstacle.SESSIONS_DOWN || (last == Obstacle.NOT_REPORTED && areWritten)) {
+        boolean isStillWriting = !snapshot.hasElapsed(snapshot.bgp().lastRouteChange(), Diagnosis.GRACE_PERIOD);
+        if (last == Obstacle.SESSIONS_DOWN || (last == Obstacle.NOT_REPORTED && isStillWriting)) {
             return Optional.empty();
         }
         List<Cause> missingPeers = noPeer(snapshot.bgp(), context.bgp.advertisements(service));

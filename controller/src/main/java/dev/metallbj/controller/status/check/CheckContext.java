@@ -41,7 +41,7 @@ final class CheckContext {
         this.snapshot = snapshot;
         this.previous = previous;
         nodes = new NodeHealth(snapshot);
-        election = ElectionModel.of(snapshot, nodes);
+        election = new ElectionModel(snapshot, nodes);
         bgp = new BgpModel(snapshot, nodes);
     }
 

@@ -50,7 +50,7 @@ final class Layer2Causes {
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
     private final Set<String> nodeAddresses;
-    private final Map<Inputs, Optional<Cause>> known = new HashMap<>();
+    private final Map<Inputs, Optional<Cause>> cache = new HashMap<>();
 
     Layer2Causes(CheckContext context) {
         this.context = context;
@@ -70,7 +70,7 @@ final class Layer2Causes {
                 service.sharesIp(),
                 snapshot.endpoints().get(service.key()),
                 service.addresses().stream().filter(nodeAddresses::contains).toList());
-        return known.computeIfAbsent(inputs, _ -> explain(context.election.decideAlone(service), inputs));
+        return cache.computeIfAbsent(inputs, _ -> explain(context.election.decideAlone(service), inputs));
     }
 
     private Optional<Cause> explain(Decision decision, Inputs inputs) {

@@ -45,7 +45,7 @@ final class NodeChecks {
             SpeakerInfo speaker = snapshot.speakers().get(node.name());
             if (speaker != null) {
                 checkNode(context, node, speaker);
-            } else if (hasImage(context, node) && node.isReady()) {
+            } else if (checkImage(context, node) && node.isReady()) {
                 withoutPod.add(node.name());
             }
         }
@@ -65,7 +65,8 @@ final class NodeChecks {
                 .fix("check the DaemonSet's Events: " + command);
     }
 
-    private static boolean hasImage(CheckContext context, NodeInfo node) {
+    /** Returns whether the image supports the node, and adds a problem if it does not. */
+    private static boolean checkImage(CheckContext context, NodeInfo node) {
         ImageProcessors image = context.snapshot.installation().architectures();
         Optional<String> missing = image.missing(node.labels());
         missing.ifPresent(architecture -> {

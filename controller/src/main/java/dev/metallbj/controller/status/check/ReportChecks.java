@@ -10,7 +10,8 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
-import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.text.ProblemFormats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,29 +19,29 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Turns the problems that speakers report into causes. Reports of the same kind and subject are merged. */
 final class ReportChecks {
-    /** These are expected while the peer is down or restarting, which has its own problem. */
+    /** The kinds that are expected while the peer is down or restarting, which has its own problem. */
     private static final Set<String> ABOUT_PEER =
             Set.of("GossipPeerSilent", "GossipUdpBlocked", "GossipTcpBlocked", "GossipBlocked");
 
-    /** The subject of these is a Service or its IP, so hundreds of them can have one cause. */
+    /** The codes whose subject is a Service or its IP. Hundreds of such reports can have one cause. */
     private static final Set<ProblemCode> PER_SERVICE =
             Set.of(ProblemCode.ADDRESS_CONFLICT, ProblemCode.DUPLICATE_ANSWER, ProblemCode.ANNOUNCED_OUTSIDE_SUBNET);
 
-    /** By then, a speaker that does not become ready has reported why. */
+    /** The time for a speaker that does not become ready to report why. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(45);
 
     private final CheckContext context;
     private final Map<String, List<String>> servicesByIp = new HashMap<>();
 
     /** The reported problems, by kind, subject and reporting node. */
-    private final Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
+    private final Map<String, Map<String, TreeMap<String, Problem>>> kinds = new TreeMap<>();
 
     ReportChecks(CheckContext context) {
         this.context = context;
@@ -48,7 +49,7 @@ final class ReportChecks {
 
     void run() {
         context.snapshot.reports().forEach((node, report) -> {
-            for (NodeProblem problem : report.problems()) {
+            for (Problem problem : report.problems()) {
                 if (isCurrent(node, problem) && !isSymptom(problem, node, report)) {
                     kinds.computeIfAbsent(problem.kind(), _ -> new LinkedHashMap<>())
                             .computeIfAbsent(problem.subject(), _ -> new TreeMap<>())
@@ -60,10 +61,10 @@ final class ReportChecks {
             ProblemCode code = ProblemCode.ofReportedKind(kind);
             boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
             subjects.forEach((subject, byNode) -> {
-                NodeProblem first = byNode.firstEntry().getValue();
+                Problem first = byNode.firstEntry().getValue();
                 String id =
                         isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
-                Level level = first.isError() ? Level.ERROR : Level.WARNING;
+                Level level = first.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
                 ObjectName about = ProblemFormats.parsePeer(subject)
                         .map(ObjectName::peer)
                         .orElseGet(() -> about(code, subject, byNode.keySet()));
@@ -73,8 +74,8 @@ final class ReportChecks {
         });
     }
 
-    /** The report of a stopped speaker may be out of date. */
-    private boolean isCurrent(String node, NodeProblem problem) {
+    /** Returns false for the report of a stopped speaker, which may be out of date. */
+    private boolean isCurrent(String node, Problem problem) {
         // A speaker that cannot open its port never becomes ready.
         Duration delay = problem.kind().equals("GossipBindFailed") ? Duration.ZERO : STARTUP_TIMEOUT;
         SpeakerInfo speaker = context.snapshot.speakers().get(node);
@@ -85,7 +86,7 @@ final class ReportChecks {
                                 && context.snapshot.hasElapsed(speaker.since(), delay)));
     }
 
-    private boolean isSymptom(NodeProblem problem, String reporter, SpeakerReport report) {
+    private boolean isSymptom(Problem problem, String reporter, SpeakerReport report) {
         if (problem.kind().equals("FramesBlocked")) {
             // The anti-spoofing check is acknowledged over UDP.
             return report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"));
@@ -108,7 +109,7 @@ final class ReportChecks {
         return nodes.size() == 1 ? ObjectName.node(nodes.iterator().next()) : ObjectName.CLUSTER;
     }
 
-    private String text(ProblemCode code, NodeProblem problem, Set<String> nodes) {
+    private String text(ProblemCode code, Problem problem, Set<String> nodes) {
         String subject = problem.subject();
         String where = Phrases.and(nodes);
         return switch (code) {
@@ -134,27 +135,22 @@ final class ReportChecks {
         };
     }
 
-    private static String details(NodeProblem problem) {
+    private static String details(Problem problem) {
         return problem.text().isEmpty() ? "" : ": " + problem.text();
     }
 
-    /** A speaker reports the IP, but users search for the Service. */
+    /** Appends the Services that have an IP. A speaker reports the IP, but users search for the Service. */
     private String withServices(String ip) {
         if (servicesByIp.isEmpty()) {
-            Set<String> subjects = kinds.values().stream()
-                    .flatMap(kind -> kind.keySet().stream())
-                    .collect(Collectors.toSet());
+            kinds.values().forEach(kind -> kind.keySet().forEach(key -> servicesByIp.put(key, new ArrayList<>())));
             for (ServiceInfo service : context.snapshot.services()) {
-                for (String address : service.addresses()) {
-                    if (subjects.contains(address)) {
-                        servicesByIp
-                                .computeIfAbsent(address, _ -> new ArrayList<>())
-                                .add(service.name());
-                    }
-                }
+                service.addresses().stream()
+                        .map(servicesByIp::get)
+                        .filter(Objects::nonNull)
+                        .forEach(names -> names.add(service.name()));
             }
         }
-        List<String> services = servicesByIp.get(ip);
-        return services == null ? ip : ip + " (" + Phrases.list(services) + ")";
+        List<String> services = servicesByIp.getOrDefault(ip, List.of());
+        return services.isEmpty() ? ip : ip + " (" + Phrases.list(services) + ")";
     }
 }

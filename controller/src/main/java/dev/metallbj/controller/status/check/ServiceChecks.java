@@ -115,10 +115,10 @@ final class ServiceChecks {
         }
         return layer2.find(service)
                 .or(() -> context.reported(service, ProblemCode.ADDRESS_CONFLICT))
-                .or(() -> speakerIsSilent(service));
+                .or(() -> explainMissingStatus(service));
     }
 
-    private Optional<Cause> speakerIsSilent(ServiceInfo service) {
+    private Optional<Cause> explainMissingStatus(ServiceInfo service) {
         if (!context.hasPersisted(service.key()) || context.nodes.isAnyRestarting()) {
             return Optional.empty();
         }

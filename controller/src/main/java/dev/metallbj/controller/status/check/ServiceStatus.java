@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param announcement the layer 2 announcement of a live node
  * @param routes the BGP routes of live nodes, each with only the peers whose session is up
- * @param causes what is wrong
+ * @param causes the faults that affect the Service
  * @param isBlocked whether the first cause is the reason why the Service is pending or not announced
  */
 public record ServiceStatus(
@@ -25,7 +25,7 @@ public record ServiceStatus(
         List<Route> routes,
         List<Cause> causes,
         boolean isBlocked) {
-    /** The lowercase names are JSON values. */
+    /** Whether the Service has an IP and is announced. The lowercase names are JSON values. */
     public enum State {
         ANNOUNCED("Announced"),
         WAITING("Pending"),

@@ -1,5 +1,5 @@
 /**
- * Step 2: turns a snapshot into a {@link dev.metallbj.controller.status.check.Diagnosis}: the state of every Service and
+ * Step 2: turns a snapshot into a {@code Diagnosis}: the state of every Service and
  * one list of problems, grouped by cause. Every view and the metric use this result. Pure; any thread.
  */
 @NullMarked

@@ -30,22 +30,22 @@ import org.jspecify.annotations.Nullable;
 final class AnnouncementObject extends BriefObject implements Namespaced, ServiceIndex.Status<Announcement> {
     private Instant created = Instant.EPOCH;
     private Optional<ServiceKey> service = Optional.empty();
-    private Announcement announcement = new Announcement("", List.of(), Instant.EPOCH);
+    private String node = "";
+    private List<String> links = List.of();
 
     @Override
     public void setMetadata(ObjectMeta metadata) {
         super.setMetadata(metadata);
         created = Times.parse(metadata.getCreationTimestamp());
-        announcement = new Announcement(announcement.node(), announcement.links(), created);
     }
 
     void setStatus(ServiceL2Status.@Nullable Status status) {
         if (status != null && !status.serviceName().isEmpty()) {
             service = Optional.of(new ServiceKey(status.serviceNamespace().intern(), status.serviceName()));
-            List<String> links = status.interfaces().stream()
+            links = status.interfaces().stream()
                     .map(link -> link.name().intern())
                     .toList();
-            announcement = new Announcement(status.node().intern(), links, created);
+            node = status.node().intern();
         }
     }
 
@@ -56,6 +56,6 @@ final class AnnouncementObject extends BriefObject implements Namespaced, Servic
 
     @Override
     public Announcement value() {
-        return announcement;
+        return new Announcement(node, links, created);
     }
 }

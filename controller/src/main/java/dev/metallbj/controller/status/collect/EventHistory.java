@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Keeps the most recent Events, in time order. When an Event is repeated or expires, its earlier occurrences stay in the
- * history. Any thread.
+ * Keeps the most recent Events, in time order. When an Event is repeated or expires, its earlier occurrences stay in
+ * the history. Any thread.
  */
 final class EventHistory implements ResourceFeed.Sink<EventObject> {
     /** A failover can cause thousands of similar Events. */

@@ -2,7 +2,9 @@ package dev.metallbj.controller.status.collect;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
@@ -42,49 +44,31 @@ public final class EventObject extends BriefObject implements Namespaced {
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern NODE = Pattern.compile("announcing from node \"([^\"]+)\"");
 
-    private static final InvolvedObject NOTHING = new InvolvedObject("", "", "");
-
     private Map<String, String> annotations = Map.of();
-    private InvolvedObject about = NOTHING;
+    private JsonNode involvedObject = MissingNode.getInstance();
     private boolean isFromMetallb;
-    private String type = "";
+    private boolean isWarning;
     private String reason = "";
     private String message = "";
     private Instant time = Instant.EPOCH;
-
-    /** {@code source}. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Source(@Nullable String component) {}
-
-    /** {@code involvedObject}. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record InvolvedObject(
-            @Nullable String kind,
-            @Nullable String namespace,
-            @Nullable String name) {
-        private String fullName() {
-            String own = Objects.requireNonNullElse(name, "");
-            return namespace == null || namespace.isEmpty() ? own : namespace + "/" + own;
-        }
-    }
 
     @Override
     public void setMetadata(ObjectMeta metadata) {
         super.setMetadata(metadata);
         annotations = Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
-        updateTime(metadata.getCreationTimestamp());
+        setLastTimestamp(metadata.getCreationTimestamp());
     }
 
-    void setInvolvedObject(InvolvedObject involvedObject) {
-        about = involvedObject;
+    void setInvolvedObject(JsonNode involvedObject) {
+        this.involvedObject = involvedObject;
     }
 
-    void setSource(@Nullable Source source) {
-        isFromMetallb = source != null && source.component != null && source.component.startsWith("metallb-");
+    void setSource(JsonNode source) {
+        isFromMetallb = source.path("component").asText("").startsWith("metallb-");
     }
 
     void setType(@Nullable String type) {
-        this.type = Objects.requireNonNullElse(type, "").intern();
+        isWarning = "Warning".equals(type);
     }
 
     void setReason(@Nullable String reason) {
@@ -96,11 +80,7 @@ public final class EventObject extends BriefObject implements Namespaced {
     }
 
     void setLastTimestamp(@Nullable String lastTimestamp) {
-        updateTime(lastTimestamp);
-    }
-
-    private void updateTime(@Nullable String text) {
-        Instant other = Times.parse(text);
+        Instant other = Times.parse(lastTimestamp);
         time = other.isAfter(time) ? other : time;
     }
 
@@ -110,14 +90,11 @@ public final class EventObject extends BriefObject implements Namespaced {
     }
 
     EventInfo info() {
-        return new EventInfo(
-                time,
-                type.equals("Warning"),
-                Objects.requireNonNullElse(about.kind, "").intern(),
-                about.fullName(),
-                reason,
-                message,
-                move());
+        String kind = involvedObject.path("kind").asText("").intern();
+        String namespace = involvedObject.path("namespace").asText("");
+        String name = (namespace.isEmpty() ? "" : namespace + "/")
+                + involvedObject.path("name").asText("");
+        return new EventInfo(time, isWarning, kind, name, reason, message, move());
     }
 
     private Optional<EventInfo.NodeChange> move() {

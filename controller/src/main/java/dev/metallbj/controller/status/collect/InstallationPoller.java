@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Polls the speaker DaemonSet, conflicting controllers and the webhook's CA bundle. A fact that cannot be read keeps its
- * last value, and is reported as a gap. Any thread.
+ * Polls the speaker DaemonSet, conflicting controllers and the webhook's CA bundle. A fact that cannot be read keeps
+ * its last value, and is reported as a gap. Any thread.
  */
 public final class InstallationPoller implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ public final class InstallationPoller implements AutoCloseable {
     private volatile Polled latest = new Polled(
             Optional.empty(), Map.of(), Optional.empty(), List.of(new DataGap(DataGap.Topic.INSTALLATION, "")));
 
-    /** @param webhookCa empty if this controller does not manage the webhook's certificate */
+    /** Creates the poller. {@code webhookCa} is empty if this controller does not manage the webhook's certificate. */
     public InstallationPoller(KubernetesClient client, OtherControllers.Own own, Optional<AuthorityCheck> webhookCa) {
         this.client = client;
         this.namespace = own.namespace();

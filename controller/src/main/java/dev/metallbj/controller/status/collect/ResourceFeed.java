@@ -65,7 +65,7 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Creates the feed; {@link #start} starts it.
+     * Creates the feed. It reads nothing until {@link #start}.
      *
      * @param thread runs the lists; feeds that share it hold one page in memory at a time
      * @param changed is called after each update of the sink or the state
@@ -179,7 +179,7 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
 
         /** The client reconnects automatically, except after 410 Gone. */
         @Override
-        public void onClose(WatcherException gap) {
+        public void onClose(WatcherException e) {
             readLater(1);
         }
     }

@@ -115,7 +115,7 @@ public final class SnapshotCollector {
         return nodes;
     }
 
-    /** A node may have two Pods during a rolling update. The ready one counts. */
+    /** Returns the speaker Pod of each node. If a node has two during a rolling update, the ready one counts. */
     private Map<String, SpeakerInfo> speakers() {
         Map<String, SpeakerInfo> speakers = new TreeMap<>();
         caches.speakers().forEachPod(pod -> speakers.merge(pod.node(), pod, (a, b) -> a.isReady() ? a : b));
@@ -144,12 +144,6 @@ public final class SnapshotCollector {
                         .toList(),
                 report.problems().stream()
                         .filter(problem -> problem.severity() != NodeReport.Severity.HINT)
-                        .map(problem -> new SpeakerReport.NodeProblem(
-                                problem.severity() == NodeReport.Severity.ERROR,
-                                problem.kind(),
-                                problem.subject(),
-                                problem.text(),
-                                problem.remedy()))
                         .toList(),
                 report.election().map(SnapshotCollector::settings),
                 report.election().map(ElectionReport::deadPeers).orElse(Map.of()));

@@ -95,7 +95,7 @@ public final class BgpModel {
         return byPeer;
     }
 
-    /** Returns the routes that reach a router, each with only those peers. A session is up unless it is reported down. */
+    /** Returns the routes that reach a router, each with only those peers. An unreported session is up. */
     public List<Route> sentRoutes(ServiceInfo service) {
         return sent.computeIfAbsent(
                 bgp.routesOf(service),

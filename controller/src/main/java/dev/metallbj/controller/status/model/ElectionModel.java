@@ -48,6 +48,10 @@ public final class ElectionModel {
 
     private final Map<String, List<ServiceInfo>> bySharedIp = new HashMap<>();
 
+    public ElectionModel(ClusterSnapshot snapshot, NodeHealth health) {
+        this(snapshot, health, "", false);
+    }
+
     private ElectionModel(ClusterSnapshot snapshot, NodeHealth health, String evacuated, boolean isDead) {
         this.snapshot = snapshot;
         this.health = health;
@@ -70,10 +74,6 @@ public final class ElectionModel {
                         .add(service);
             }
         }
-    }
-
-    public static ElectionModel of(ClusterSnapshot snapshot, NodeHealth health) {
-        return new ElectionModel(snapshot, health, "", false);
     }
 
     private static NodeSnapshot withReports(List<NodeView> views, Members members, NodeHealth health) {

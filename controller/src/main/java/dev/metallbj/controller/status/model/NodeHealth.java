@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides which nodes are alive. Gossip detects a failure long before Kubernetes does, so the speakers' reports win. */
+/** Decides which nodes are alive. Gossip detects a failure before Kubernetes does, so the speakers' reports win. */
 public final class NodeHealth {
     /** A new Pod may have to pull its image. */
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
@@ -97,9 +97,9 @@ public final class NodeHealth {
     }
 
     /**
-     * Returns the speakers whose report that this node is dead is credible. An isolated speaker reports all others dead,
-     * and a dead speaker's report is stale. So when two nodes disagree, the one that fewer speakers report dead wins,
-     * and after that the newer report.
+     * Returns the speakers whose report that this node is dead is credible. An isolated speaker reports all others
+     * dead, and a dead speaker's report is stale. So when two nodes disagree, the one that fewer speakers report dead
+     * wins, and after that the newer report.
      */
     public List<String> reportedDeadBy(String node) {
         Map<String, Instant> reports = deadReports.getOrDefault(node, Map.of());
@@ -126,7 +126,7 @@ public final class NodeHealth {
         return states.getOrDefault(node, snapshot.nodes().isEmpty() ? State.UNKNOWN : State.DOWN);
     }
 
-    /** Returns whether the node's ServiceL2Statuses can be believed. */
+    /** Returns whether the node's ServiceL2Statuses can be trusted. */
     public boolean mayAnnounce(String node) {
         return hasLiveSpeaker(node) || state(node) == State.RESTARTING;
     }

@@ -1,4 +1,4 @@
-/** Models of what the speakers do: which nodes are alive, the layer 2 election, and BGP routes. Pure; one thread each. */
+/** Models of what the speakers do: node liveness, the layer 2 election, and BGP routes. Pure; one thread each. */
 @NullMarked
 package dev.metallbj.controller.status.model;
 

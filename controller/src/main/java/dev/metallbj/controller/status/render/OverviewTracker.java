@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps the rows of the latest diagnosis with their revisions, so that the page loads only what changed. Not thread-safe. */
+/** Keeps the latest rows with their revisions, so that the page loads only what changed. Not thread-safe. */
 public final class OverviewTracker {
     /** With a 100m CPU limit, more Services in one response would exceed the page's timeout. */
     private static final int MAX_SERVICES = 2_500;
@@ -41,7 +41,7 @@ public final class OverviewTracker {
     /** Increases with every changed row, so that a response can end after any row. */
     private long revision;
 
-    /** @param id distinguishes these revisions from those of another controller or an earlier session */
+    /** Creates a tracker whose ID distinguishes its revisions from those of another controller or session. */
     public OverviewTracker(String id, String reopen) {
         this.prefix = id + "-";
         this.reopen = reopen;

@@ -167,7 +167,7 @@ public final class PlanCommands {
         return moves;
     }
 
-    /** The plugin parses these lines. */
+    /** Prints one line per move, in the format that the plugin parses. */
     private static void printPlan(TextPrinter out, List<Move> moves) {
         for (Move move : moves) {
             String from = move.from.isEmpty() ? "-" : move.from;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Rows by key, each with the revision of its last change. A query costs only as much as its result. Not thread-safe. */
+/** Rows by key, each with the revision of its last change. A query costs as much as its result. Not thread-safe. */
 final class RevisionedRows<V> {
     /** A client that missed more removals than this must reload everything. */
     static final int MAX_REMOVED = 1_000;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node.
+ * A node, as the views show it.
  *
  * @param state {@code announces}, {@code ready} or {@code out}
  * @param text why the node does not announce, if it cannot
@@ -42,10 +42,12 @@ public record NodeRow(
         List<String> ips,
         List<String> problems) {
 
+    private static final Condition NOT_READY = new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
+
     /** The node's speaker Pod. */
     public record Speaker(String pod, String version, boolean ready) {}
 
-    /** @param level the node's level if no problem concerns it */
+    /** The state of a node, with the level that applies if no problem concerns it. */
     private record Condition(String status, boolean isEligible, Level level, String text) {}
 
     /** Returns all nodes, sorted by name. */
@@ -90,10 +92,11 @@ public record NodeRow(
         if (problem.code() == ProblemCode.SESSION_DOWN) {
             return sessions.stream().anyMatch(session -> session.isDownWith(about.name()));
         }
-        Stream<String> reported = report.problems().stream().map(one -> one.kind() + "/" + one.subject());
-        return about.equals(ObjectName.CLUSTER)
-                ? reported.anyMatch(problem.id()::equals)
-                : about.equals(ObjectName.node(node));
+        // A problem that several nodes report names at most one of them.
+        boolean isShared = about.equals(ObjectName.CLUSTER);
+        return about.equals(ObjectName.node(node))
+                || report.problems().stream()
+                        .anyMatch(own -> problem.id().equals(isShared ? own.kind() + "/" + own.subject() : own.kind()));
     }
 
     private static Condition condition(Diagnosis diagnosis, NodeInfo node, int addresses) {
@@ -101,13 +104,13 @@ public record NodeRow(
             case DOWN ->
                 node.isReady()
                         ? new Condition("Down", false, Level.UNKNOWN, "The other speakers cannot reach it.")
-                        : new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
+                        : NOT_READY;
             case NO_SPEAKER ->
                 new Condition("NoSpeaker", false, node.isReady() ? Level.OK : Level.UNKNOWN, "No speaker runs on it.");
             case RESTARTING -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is restarting.");
             case SPEAKER_FAILED -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is not ready.");
             case UNKNOWN -> new Condition("Unknown", true, Level.UNKNOWN, "No speaker Pod is visible.");
-            case RUNNING -> runningCondition(diagnosis, node, addresses);
+            case RUNNING -> node.isReady() ? runningCondition(diagnosis, node, addresses) : NOT_READY;
         };
     }
 
@@ -117,9 +120,6 @@ public record NodeRow(
                         snapshot.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
                         snapshot.bgp().advertisements().stream().map(Advertisement::nodeSelectors))
                 .toList();
-        if (!node.isReady()) {
-            return new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
-        }
         if (node.view().networkUnavailable()) {
             return new Condition(
                     "NetworkUnavailable", false, Level.UNKNOWN, "It has the condition NetworkUnavailable.");

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A BGPPeer.
+ * A BGPPeer, as the views show it.
  *
  * @param router its address or interface; empty while no node has a session with it
  * @param changes the latest session changes, newest first

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A pool.
+ * An IPAddressPool, as the views show it.
  *
  * @param ipv4 empty if the pool has no IPv4 addresses, or if they have not been counted yet
  * @param text a note about exhaustion, or the pool's first problem

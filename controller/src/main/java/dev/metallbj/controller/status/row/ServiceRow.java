@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A Service.
+ * A Service, as the views show it.
  *
  * @param name {@code namespace/name}
  * @param node the announcing node in layer 2 mode, or an empty string

@@ -1,4 +1,4 @@
-/** The cluster's state as plain values: the output of {@code collect} and the input of {@code check}. Pure; any thread. */
+/** The cluster as plain values: the output of {@code collect} and the input of {@code check}. Pure; any thread. */
 @NullMarked
 package dev.metallbj.controller.status.snapshot;
 

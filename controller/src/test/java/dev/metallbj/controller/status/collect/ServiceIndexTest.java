@@ -35,7 +35,7 @@ class ServiceIndexTest {
     }
 
     @Test
-    void thirtyThousandStatusesAreThreeValues() {
+    void equalStatusesShareOneValue() {
         for (int i = 0; i < 30_000; i++) {
             routes.put(status("service-" + i / 3, "node-" + i % 3, "tor"));
         }
@@ -46,7 +46,7 @@ class ServiceIndexTest {
     }
 
     @Test
-    void aNodesLastReportCounts() {
+    void theLatestStatusOfANodeReplacesItsPreviousOne() {
         routes.put(status("web", "b", "tor"));
         routes.put(status("web", "a", "tor"));
         routes.put(status("web", "b", "spine"));
