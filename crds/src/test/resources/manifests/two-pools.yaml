@@ -1,4 +1,4 @@
-# Development addresses by themselves, production addresses on request.
+# Development addresses are assigned automatically, and production addresses only on request.
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
 metadata:

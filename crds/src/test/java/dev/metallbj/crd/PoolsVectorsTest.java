@@ -44,9 +44,9 @@ import org.junit.jupiter.api.Test;
 class PoolsVectorsTest {
     private static final String MIXED = "a range across IP families is rejected";
     private static final String EXACT = "counters are exact, saturating at 2^63-1";
-    private static final String BLANKS = "whitespace around a block is ignored";
+    private static final String WHITESPACE = "whitespace around a block is ignored";
     private static final BigInteger MAX_COUNT = BigInteger.valueOf(Long.MAX_VALUE);
-    private static final Map<String, Integer> SKIPPED = new TreeMap<>(Map.of(MIXED, 0, EXACT, 0, BLANKS, 0));
+    private static final Map<String, Integer> SKIPPED = new TreeMap<>(Map.of(MIXED, 0, EXACT, 0, WHITESPACE, 0));
 
     @AfterAll
     static void printSkipped() {
@@ -60,7 +60,7 @@ class PoolsVectorsTest {
             String text = entry.get("address").asText();
             Optional<Rule> error = addressRule(entry);
             if (error.equals(Optional.of(Rule.BAD_CIDR)) && isValidWhenTrimmed(text)) {
-                SKIPPED.merge(BLANKS, 1, Integer::sum);
+                SKIPPED.merge(WHITESPACE, 1, Integer::sum);
                 error = Optional.empty();
             }
             if (error.isPresent()) {

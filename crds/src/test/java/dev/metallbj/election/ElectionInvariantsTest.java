@@ -30,12 +30,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** What must hold of every election, over seeded random clusters. */
+/** Checks the invariants of the election on seeded random clusters. */
 final class ElectionInvariantsTest {
     private static final int CLUSTERS = 3000;
     private static final List<RuleSet> RULES = List.of(RuleSet.values());
 
-    /** All that one election is made of, so that a test may change one part. */
+    /** The inputs of one election. */
     private record Cluster(
             List<NodeView> nodes,
             Set<String> live,
@@ -82,7 +82,7 @@ final class ElectionInvariantsTest {
             return new Cluster(nodes, live, up, others, advertisements, service);
         }
 
-        /** By the name alone, so that it is the same whatever else changes. */
+        /** Derives the report from the node's name, so that it does not depend on other inputs. */
         NodeReach reach(String node) {
             Random random = new Random(node.hashCode());
             List<NodeReach.Place> places = new ArrayList<>();
@@ -100,7 +100,7 @@ final class ElectionInvariantsTest {
             return service.home().map(home -> home.name().equals(node)).orElse(false);
         }
 
-        /** Whether all that it has for the Service is about to end, and counts. */
+        /** Returns whether the node has no ready endpoint for a Service with a local traffic policy. */
         boolean isEnding(String node) {
             return service.trafficPolicy() == TrafficPolicy.LOCAL
                     && !service.endpoints().readyNodes().contains(node);
@@ -117,7 +117,7 @@ final class ElectionInvariantsTest {
                     .sum();
         }
 
-        /** What ranks before the rules of set 1, written a second time: the larger, the better. */
+        /** An independent implementation of the criteria of rule set 2. A higher value ranks first. */
         int rank(String name) {
             NodeView node = nodes.stream()
                     .filter(one -> one.name().equals(name))
@@ -132,18 +132,18 @@ final class ElectionInvariantsTest {
             boolean isAnyInNetwork = nodes.stream()
                     .flatMap(one -> reach(one.name()).places().stream())
                     .anyMatch(place -> !place.networks().isEmpty());
-            boolean answers = !reach.isWhole();
+            boolean canReply = !reach.isWhole();
             boolean isInside = !reach.isWhole() && isAnyInNetwork;
             for (NodeReach.Place place : reach.isWhole() ? reach.places() : List.<NodeReach.Place>of()) {
                 if (allowed.contains(place.interfaceName()) && place.families().contains(IpFamily.IPV4)) {
-                    answers = true;
+                    canReply = true;
                     isInside |= !place.networks().isEmpty();
                 }
             }
-            return (isInside ? 4 : 0) + (reach.isStarting() ? 0 : 2) + (answers ? 1 : 0);
+            return (isInside ? 4 : 0) + (reach.isStarting() ? 0 : 2) + (canReply ? 1 : 0);
         }
 
-        /** Written a second time, as a check on the first. */
+        /** An independent implementation of the interface rule. */
         boolean hasInterface(String name) {
             NodeView node = nodes.stream()
                     .filter(one -> one.name().equals(name))
@@ -169,7 +169,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void everySpeakerFindsTheSameWinnerWhateverTheOrderOfWhatItLearnt() {
+    void theWinnerDoesNotDependOnInputOrder() {
         forEachCluster((cluster, random) -> {
             List<NodeView> nodes = new ArrayList<>(cluster.nodes());
             List<L2Advertisement> advertisements = new ArrayList<>(cluster.advertisements());
@@ -183,7 +183,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void whenANodeGoesTheOthersKeepTheirOrder() {
+    void removingANodeKeepsTheOrderOfTheOthers() {
         forEachCluster((cluster, random) -> {
             List<String> ranking = ranking(cluster.decide());
             for (NodeView gone : cluster.nodes()) {
@@ -212,7 +212,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void onlyWhoMayAnnounces() {
+    void onlyEligibleNodesAreRanked() {
         forEachCluster((cluster, random) -> {
             for (String name : ranking(cluster.decide())) {
                 NodeView node = cluster.nodes().stream()
@@ -245,7 +245,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void setTwoOnlyPutsThoseFirstThatCanAnswerBest() {
+    void setTwoOnlyRanksByReachability() {
         forEachCluster((cluster, random) -> {
             List<String> before = ranking(cluster.under(RuleSet.SET_1).decide());
             List<String> expected = new ArrayList<>(before);
@@ -256,7 +256,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void setThreePutsReadyEndpointsFirstAndOfEqualNodesTheHomeAndTheNewcomersLast() {
+    void setThreeRanksReadyEndpointsFirstAndBreaksTiesByHomeNode() {
         forEachCluster((cluster, random) -> {
             List<String> before = ranking(cluster.under(RuleSet.SET_2).decide());
             List<String> expected = new ArrayList<>(before);
@@ -271,13 +271,13 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void whenNobodyIsLeftEveryNodeIsNamedOnce() {
+    void withoutCandidatesEveryNodeIsListedOnce() {
         forEachCluster((cluster, random) -> {
-            if (!(cluster.decide() instanceof Nobody nobody) || nobody.reason() != Reason.NO_CANDIDATE) {
+            if (!(cluster.decide() instanceof Nobody unannounced) || unannounced.reason() != Reason.NO_CANDIDATE) {
                 return false;
             }
             List<String> named = new ArrayList<>();
-            for (Excluded one : nobody.excluded()) {
+            for (Excluded one : unannounced.excluded()) {
                 named.addAll(one.nodes());
             }
             Collections.sort(named);
@@ -287,7 +287,7 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void ofManyNodesTheFirstRankAsAmongAll() {
+    void aPartialRankingIsAPrefixOfTheFullRanking() {
         int shorter = 0;
         int announced = 0;
         for (int seed = 0; seed < CLUSTERS / 10; seed++) {
@@ -307,18 +307,18 @@ final class ElectionInvariantsTest {
         assertTrue(shorter > 50 && announced > shorter + 10, announced + " announced, " + shorter + " shorter");
     }
 
-    /** A property; returns whether the cluster was one that the property says something about. */
+    /** Asserts a property, and returns whether the property applied to this cluster. */
     private interface Property {
         boolean holds(Cluster cluster, Random random);
     }
 
     private static void forEachCluster(Property property) {
-        int telling = 0;
+        int applicable = 0;
         for (int seed = 0; seed < CLUSTERS; seed++) {
             Random random = new Random(seed);
-            telling += property.holds(cluster(random), random) ? 1 : 0;
+            applicable += property.holds(cluster(random), random) ? 1 : 0;
         }
-        assertTrue(telling > CLUSTERS / 100, "hardly a cluster tells anything: " + telling);
+        assertTrue(applicable > CLUSTERS / 100, "too few clusters exercise the property:" + applicable);
     }
 
     private static List<String> ranking(Decision decision) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The rules of behaviour 5, one after the other, on three nodes. */
+/** Checks each rule of behaviour 5 on three nodes. */
 final class ElectionTest {
     private static final IpAddress IP = IpAddress.parse("192.0.2.10");
     private static final Endpoints SOMEWHERE = new Endpoints(true, Set.of("b"));
@@ -60,13 +60,13 @@ final class ElectionTest {
     }
 
     @Test
-    void withoutAnEndpointThatServesNobodyAnnounces() {
+    void noNodeAnnouncesWithoutAServingEndpoint() {
         service = service(TrafficPolicy.CLUSTER, false, Endpoints.NONE);
-        assertNobody(Reason.NO_ENDPOINTS, EVERYWHERE);
+        assertUnannounced(Reason.NO_ENDPOINTS, EVERYWHERE);
     }
 
     @Test
-    void whichEndpointsServe() {
+    void readyOrServingEndpointsCanServe() {
         assertTrue(endpoint(Condition.TRUE, Condition.FALSE).canServe());
         assertTrue(endpoint(Condition.UNSET, Condition.FALSE).canServe());
         assertTrue(endpoint(Condition.FALSE, Condition.TRUE).canServe());
@@ -81,9 +81,9 @@ final class ElectionTest {
     }
 
     @Test
-    void withoutAnAdvertisementNobodyAnnounces() {
-        assertNobody(Reason.NO_MATCHING_ADVERTISEMENT);
-        assertNobody(
+    void noNodeAnnouncesWithoutAnAdvertisement() {
+        assertUnannounced(Reason.NO_MATCHING_ADVERTISEMENT);
+        assertUnannounced(
                 Reason.NO_MATCHING_ADVERTISEMENT,
                 advertisement().forServices("app", "other").build());
     }
@@ -92,7 +92,7 @@ final class ElectionTest {
     void aSharedAddressAndServiceSelectorsExcludeEachOther() {
         service = service(TrafficPolicy.CLUSTER, true, SOMEWHERE);
         L2Advertisement forWeb = advertisement().forServices("app", "web").build();
-        assertNobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, EVERYWHERE, forWeb);
+        assertUnannounced(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, EVERYWHERE, forWeb);
         assertEquals(
                 FIRST,
                 announce(EVERYWHERE, advertisement().forServices("app", "other").build())
@@ -120,7 +120,7 @@ final class ElectionTest {
                         new Excluded(Exclusion.NO_LIVE_SPEAKER, List.of(FIRST)),
                         new Excluded(Exclusion.NETWORK_UNAVAILABLE, List.of(SECOND)),
                         new Excluded(Exclusion.EXCLUDED_BY_LABEL, List.of(THIRD))),
-                nobody(EVERYWHERE).excluded());
+                unannounced(EVERYWHERE).excluded());
         ignoreExcludeLabel = true;
         assertEquals(List.of(THIRD), announce(EVERYWHERE).ranking());
         assertEquals(
@@ -144,7 +144,7 @@ final class ElectionTest {
                 List.of(
                         new Excluded(Exclusion.NOT_SELECTED, List.of(FIRST)),
                         new Excluded(Exclusion.NO_LOCAL_ENDPOINT, others)),
-                nobody(notFirst).excluded());
+                unannounced(notFirst).excluded());
     }
 
     @Test
@@ -154,7 +154,7 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetOneACordonedNodeStandsBackEvenWhenPreferred() {
+    void underSetOneACordonedNodeRanksLastEvenIfPreferred() {
         rules = RuleSet.SET_1;
         change(new NodeView(FIRST, node(FIRST).labels(), false, true));
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
@@ -201,7 +201,7 @@ final class ElectionTest {
         L2Advertisement eth0 = advertisement().interfaces("eth0").build();
         L2Advertisement onFirst = advertisement().on(FIRST).interfaces("eth1").build();
         interfacesUp = Map.of(FIRST, Interfaces.named(Set.of("eth1")), SECOND, Interfaces.named(Set.of("eth1")));
-        assertEquals(ORDER.nodes(), announce(eth0).ranking(), "classic rules do not look");
+        assertEquals(ORDER.nodes(), announce(eth0).ranking(), "classic rules ignore interface state");
         rules = RuleSet.SET_1;
         assertEquals(List.of(THIRD), announce(eth0).ranking());
         assertEquals(List.of(FIRST, THIRD), announce(eth0, onFirst).ranking(), "the union of its advertisements");
@@ -212,7 +212,7 @@ final class ElectionTest {
     }
 
     @Test
-    void theRuleAboutInterfacesIsTheLast() {
+    void theInterfaceRuleIsCheckedLast() {
         rules = RuleSet.SET_1;
         interfacesUp = Map.of(
                 FIRST,
@@ -227,7 +227,7 @@ final class ElectionTest {
                 List.of(
                         new Excluded(Exclusion.NO_LIVE_SPEAKER, List.of(THIRD)),
                         new Excluded(Exclusion.NO_INTERFACE, down)),
-                nobody(EVERYWHERE).excluded());
+                unannounced(EVERYWHERE).excluded());
     }
 
     @Test
@@ -260,11 +260,11 @@ final class ElectionTest {
                 announce(advertisement().prefer(100, FIRST).build()).ranking(),
                 "before preferences");
         members = Members.of(Set.of(FIRST));
-        assertEquals(List.of(FIRST), announce(EVERYWHERE).ranking(), "nobody else can");
+        assertEquals(List.of(FIRST), announce(EVERYWHERE).ranking(), "it is the only live node");
     }
 
     @Test
-    void underSetTwoNodesThatAnswerInAllFamiliesComeFirst() {
+    void underSetTwoNodesThatReplyInAllFamiliesRankFirst() {
         rules = RuleSet.SET_2;
         reach = Map.of(FIRST, on("eth0", IPV4), SECOND, on("eth0", BOTH), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking(), "the service has IPv4 only");
@@ -278,11 +278,11 @@ final class ElectionTest {
                 SOMEWHERE);
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
         change(new NodeView(SECOND, Map.of(), false, true));
-        assertEquals(List.of(THIRD, SECOND, FIRST), announce(EVERYWHERE).ranking(), "a cordon counts less");
+        assertEquals(List.of(THIRD, SECOND, FIRST), announce(EVERYWHERE).ranking(), "families rank before cordoning");
     }
 
     @Test
-    void underSetTwoANodeThatStartsStandsBackUnlessItAloneIsInTheNetwork() {
+    void underSetTwoAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
         rules = RuleSet.SET_2;
         NodeReach there = on("eth0", BOTH, "192.0.2.0/24");
         NodeReach starting = new NodeReach(true, true, there.places());
@@ -292,9 +292,11 @@ final class ElectionTest {
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
     }
 
-    /** Who is unknown to gossip knows as little of the others; both must come to the same. */
+    /**
+     * A speaker that is not in gossip has no reports from the others either, and both sides must elect the same node.
+     */
     @Test
-    void underSetTwoWhatOneHasNotSaidCountsOfNobody() {
+    void underSetTwoReportsAreIgnoredWhileOneIsMissing() {
         rules = RuleSet.SET_2;
         reach = Map.of(SECOND, on("eth0", BOTH, "192.0.2.0/24"), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
@@ -317,13 +319,13 @@ final class ElectionTest {
                         new Excluded(
                                 Exclusion.ADDRESS_OF_ANOTHER_NODE,
                                 List.of(FIRST, SECOND).stream().sorted().toList())),
-                nobody(EVERYWHERE).excluded());
+                unannounced(EVERYWHERE).excluded());
         servicesFirst = Set.of(NetworkDigest.of(IP).digest());
         assertEquals(List.of(FIRST, SECOND), announce(EVERYWHERE).ranking());
     }
 
     @Test
-    void unitedInterfaces() {
+    void aUnionContainsTheInterfacesOfBothSets() {
         Interfaces eth0 = Interfaces.named(Set.of("eth0"));
         Interfaces both = eth0.union(Interfaces.named(Set.of("eth1")));
         assertTrue(both.contains("eth0") && both.contains("eth1") && !both.contains("eth2"));
@@ -332,7 +334,7 @@ final class ElectionTest {
     }
 
     @Test
-    void anOrderForAnotherAddressIsAMistake() {
+    void rejectsAnOrderForAnotherIp() {
         NodeOrder other = NodeOrder.of(IpAddress.parse("192.0.2.11"), List.of("a", "b", "c"));
         Placement placement = new Placement("pool", List.of(EVERYWHERE));
         assertThrows(IllegalArgumentException.class, () -> Election.decide(service, placement, snapshot(), other));
@@ -355,18 +357,18 @@ final class ElectionTest {
     private Announce announce(L2Advertisement... advertisements) {
         return switch (decide(advertisements)) {
             case Announce announce -> announce;
-            case Nobody nobody -> throw new AssertionError(nobody);
+            case Nobody unannounced -> throw new AssertionError(unannounced);
         };
     }
 
-    private Nobody nobody(L2Advertisement... advertisements) {
+    private Nobody unannounced(L2Advertisement... advertisements) {
         return switch (decide(advertisements)) {
-            case Nobody nobody -> nobody;
+            case Nobody unannounced -> unannounced;
             case Announce announce -> throw new AssertionError(announce);
         };
     }
 
-    private void assertNobody(Reason reason, L2Advertisement... advertisements) {
+    private void assertUnannounced(Reason reason, L2Advertisement... advertisements) {
         assertEquals(new Nobody(reason, List.of()), decide(advertisements));
     }
 
@@ -398,37 +400,37 @@ final class ElectionTest {
         return new ServiceView("default", "web", Map.of("app", "web"), policy, sharesIp, List.of(IP), endpoints);
     }
 
-    private static Advertising advertisement() {
-        return new Advertising();
+    private static AdvertisementBuilder advertisement() {
+        return new AdvertisementBuilder();
     }
 
-    /** Builds an advertisement that without further words is for everything. */
-    private static final class Advertising {
+    /** Builds an advertisement, which selects everything by default. */
+    private static final class AdvertisementBuilder {
         private final List<LabelSelector> nodeSelectors = new ArrayList<>();
         private final List<LabelSelector> serviceSelectors = new ArrayList<>();
         private final List<PreferredNodes> preferredNodes = new ArrayList<>();
         private List<String> interfaces = List.of();
 
-        Advertising on(String node) {
+        AdvertisementBuilder on(String node) {
             nodeSelectors.add(label("name", node));
             return this;
         }
 
-        Advertising and(String node) {
+        AdvertisementBuilder and(String node) {
             return on(node);
         }
 
-        Advertising forServices(String key, String value) {
+        AdvertisementBuilder forServices(String key, String value) {
             serviceSelectors.add(label(key, value));
             return this;
         }
 
-        Advertising prefer(int weight, String node) {
+        AdvertisementBuilder prefer(int weight, String node) {
             preferredNodes.add(new PreferredNodes(weight, label("name", node)));
             return this;
         }
 
-        Advertising interfaces(String... names) {
+        AdvertisementBuilder interfaces(String... names) {
             interfaces = List.of(names);
             return this;
         }

@@ -41,7 +41,7 @@ final class NodeOrderTest {
     }
 
     @Test
-    void theOrderOfTheInputDoesNotMatterAndTwinsCountOnce() {
+    void ignoresInputOrderAndDuplicates() {
         List<String> nodes = new ArrayList<>(List.of("a", "b", "c", "d", "e", "f", "g"));
         List<String> expected = NodeOrder.of(IP, nodes).nodes();
         Collections.shuffle(nodes, new Random(1));
@@ -50,13 +50,13 @@ final class NodeOrderTest {
     }
 
     @Test
-    void theSameNodesCostNothing() {
+    void unchangedNodesReturnTheSameInstance() {
         NodeOrder order = NodeOrder.of(IP, List.of("a", "b", "c"));
         assertSame(order, order.over(Set.of("c", "a", "b")));
     }
 
     @Test
-    void followsNodesThatComeAndGo() {
+    void staysCorrectWhenNodesAreAddedAndRemoved() {
         Random random = new Random(3);
         NodeOrder order = NodeOrder.of(IP, List.of());
         Set<String> nodes = new HashSet<>();
@@ -74,7 +74,7 @@ final class NodeOrderTest {
     }
 
     @Test
-    void ofManyNodesTheFirstAreKept() {
+    void storesOnlyThePrefixOfALargeCluster() {
         Random random = new Random(5);
         Set<String> nodes = new HashSet<>();
         for (int i = 0; i < 400; i++) {

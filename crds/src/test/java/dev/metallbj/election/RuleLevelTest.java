@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Levels as numbers: -2 = up to 0.15.x, -1 = up to 0.16.1, 0 = later. */
+/** The levels are -2 for versions up to 0.15.x, -1 up to 0.16.1, and 0 for later ones. */
 final class RuleLevelTest {
     @ParameterizedTest(name = "\"{0}\" is at {1}")
     @CsvSource({
@@ -36,7 +36,7 @@ final class RuleLevelTest {
         "0.99999999999999999999, -1",
         "1a2b3c4d5e6f, -1",
     })
-    void textsNameVersions(String text, int level) {
+    void mapsVersionStringsToLevels(String text, int level) {
         assertEquals(level, RuleLevel.ofVersion(text));
     }
 }

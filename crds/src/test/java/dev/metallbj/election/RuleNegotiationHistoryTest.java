@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Groups of mixed versions in which speakers come and go, over seeded random histories; everybody sees the same at
+ * Runs seeded random histories in which speakers of mixed versions join and leave. All speakers see each change at
  * once.
  */
 final class RuleNegotiationHistoryTest {
@@ -25,7 +25,7 @@ final class RuleNegotiationHistoryTest {
     private static final long SECOND = 1_000_000_000L;
     private static final List<String> VERSIONS = List.of("v0.14.9", "v0.15.3", "v0.16.1", "", "v0.17.0");
 
-    /** A speaker of ours. It says that it uses the newest set until it has met somebody, as real ones do. */
+    /** A speaker of this project. Like a real one, it reports the newest set until it meets another speaker. */
     private static final class Speaker {
         private final int newest;
         private final long joinedAt;
@@ -40,18 +40,18 @@ final class RuleNegotiationHistoryTest {
         }
     }
 
-    /** The whole group. */
+    /** All live speakers. */
     private static final class Population {
         private final Map<String, Speaker> ours = new TreeMap<>();
-        private final Map<String, Original> originals = new TreeMap<>();
+        private final Map<String, Original> metalLbSpeakers = new TreeMap<>();
         private long now;
         private int rounds;
 
-        /** Everybody decides, and hears what the others made of it, until nothing moves. */
+        /** Lets every speaker decide and see the other results, until no result changes. */
         void settle() {
             boolean moved = true;
             for (rounds = 0; moved; rounds++) {
-                assertTrue(rounds < 10, "they chase each other");
+                assertTrue(rounds < 10, "the negotiation does not converge");
                 moved = false;
                 for (String name : ours.keySet()) {
                     Speaker speaker = ours.get(name);
@@ -63,20 +63,20 @@ final class RuleNegotiationHistoryTest {
         }
 
         Map<String, Peer> othersThan(String name) {
-            Map<String, Peer> others = new HashMap<>(originals);
+            Map<String, Peer> others = new HashMap<>(metalLbSpeakers);
             ours.forEach((node, speaker) -> others.put(node, new Ours(speaker.newest, speaker.inForce.number())));
             others.remove(name);
             return others;
         }
 
-        /** The highest number that everybody alive knows. */
+        /** Returns the highest rule set that all live speakers support. */
         int common() {
-            return originals.isEmpty()
+            return metalLbSpeakers.isEmpty()
                     ? ours.values().stream().mapToInt(one -> one.newest).min().orElse(0)
                     : 0;
         }
 
-        /** The earliest time at which something happens by itself. */
+        /** Returns the earliest time at which a speaker needs to decide again. */
         long nextDeadline() {
             return ours.values().stream()
                     .mapToLong(one -> one.inForce.askAgain())
@@ -86,7 +86,7 @@ final class RuleNegotiationHistoryTest {
     }
 
     @Test
-    void allUseTheSameNumberAndNobodyOneThatAnotherDoesNotKnow() {
+    void allSpeakersUseTheSameSupportedRuleSet() {
         int mixed = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
@@ -100,11 +100,11 @@ final class RuleNegotiationHistoryTest {
                 mixed += population.ours.size() > 1 && population.common() < 3 ? 1 : 0;
             }
         }
-        assertTrue(mixed > HISTORIES * STEPS / 4, "hardly a mixture: " + mixed);
+        assertTrue(mixed > HISTORIES * STEPS / 4, "too few groups with mixed versions: " + mixed);
     }
 
     @Test
-    void allReachWhatEverybodyKnowsTenSecondsAfterTheLastChange() {
+    void theHighestCommonSetAppliesTenSecondsAfterTheLastChange() {
         for (int seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
             Population population = new Population();
@@ -114,7 +114,7 @@ final class RuleNegotiationHistoryTest {
                 population.settle();
             }
             long quiet = population.now + RuleNegotiation.HOLD_NANOS;
-            // Only at the times that they ask for: nothing may depend on somebody who looks in between.
+            // Decide only at the requested deadlines, because the result must not depend on extra calls.
             while (population.nextDeadline() <= quiet) {
                 population.now = population.nextDeadline();
                 population.settle();
@@ -134,20 +134,20 @@ final class RuleNegotiationHistoryTest {
                 () -> "seed " + seed + " step " + step + ": numbers in use " + numbers);
         assertTrue(
                 numbers.stream().allMatch(number -> number <= population.common()),
-                () -> "seed " + seed + " step " + step + ": " + numbers + ", but somebody knows only "
+                () -> "seed " + seed + " step " + step + ": " + numbers + ", but a speaker supports only "
                         + population.common());
         population
-                .originals
+                .metalLbSpeakers
                 .values()
-                .forEach(original -> population.ours.values().forEach(speaker -> {
+                .forEach(metalLb -> population.ours.values().forEach(speaker -> {
                     List<RuleSet> byAge = List.of(RuleSet.CLASSIC_0_15, RuleSet.CLASSIC_0_16, RuleSet.CLASSIC);
-                    int allowed = byAge.indexOf(RuleLevel.rules(RuleLevel.ofVersion(original.version())));
+                    int allowed = byAge.indexOf(RuleLevel.rules(RuleLevel.ofVersion(metalLb.version())));
                     int used = byAge.indexOf(speaker.inForce.rules());
-                    assertTrue(used >= 0 && used <= allowed, () -> "seed " + seed + " step " + step + ": " + original);
+                    assertTrue(used >= 0 && used <= allowed, () -> "seed " + seed + " step " + step + ": " + metalLb);
                 }));
     }
 
-    /** Most changes come one after the other, as when Pods are replaced; some at the same moment. Deadlines are met. */
+    /** Advances the clock and handles all deadlines on the way. Most changes are apart in time, as in a rollout. */
     private static void advance(Population population, Random random) {
         long until = population.now + (random.nextInt(4) == 0 ? 0 : (long) (random.nextDouble() * 8 * SECOND));
         while (population.nextDeadline() <= until) {
@@ -159,16 +159,16 @@ final class RuleNegotiationHistoryTest {
 
     private static void change(Population population, Random random) {
         String node = "node-" + random.nextInt(6);
-        boolean gone = population.ours.remove(node) != null || population.originals.remove(node) != null;
+        boolean gone = population.ours.remove(node) != null || population.metalLbSpeakers.remove(node) != null;
         if (gone && random.nextInt(4) > 0) {
             return;
         }
         if (gone) {
-            // It was away for a moment, and everybody has seen that.
+            // All speakers see that it left before it rejoins.
             population.settle();
         }
         if (random.nextInt(3) == 0) {
-            population.originals.put(node, new Original(VERSIONS.get(random.nextInt(VERSIONS.size()))));
+            population.metalLbSpeakers.put(node, new Original(VERSIONS.get(random.nextInt(VERSIONS.size()))));
         } else {
             population.ours.put(node, new Speaker(1 + random.nextInt(3), population.now));
         }

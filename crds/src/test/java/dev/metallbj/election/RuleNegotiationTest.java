@@ -6,6 +6,7 @@ import dev.metallbj.election.RuleNegotiation.InForce;
 import dev.metallbj.election.RuleNegotiation.Original;
 import dev.metallbj.election.RuleNegotiation.Ours;
 import dev.metallbj.election.RuleNegotiation.Peer;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -19,15 +20,24 @@ final class RuleNegotiationTest {
     private static final Map<String, Peer> ALONE = Map.of();
     private static final Peer SAME = new Ours(4, 4);
 
-    private final RuleNegotiation rules = new RuleNegotiation();
+    private final RuleNegotiation rules = new RuleNegotiation(4);
 
     @Test
-    void amongOurOwnTheNewestHolds() {
+    void aSpeakerSupportsTheLastRuleSetByDefault() {
+        RuleSet last = List.of(RuleSet.values()).getLast();
+        InForce alone = new RuleNegotiation().decide(NOW, NOW, ALONE);
+
+        assertEquals(new InForce(last, RuleNegotiation.NEWEST, RuleNegotiation.NEVER), alone);
+        assertEquals("SET_" + RuleNegotiation.NEWEST, last.name());
+    }
+
+    @Test
+    void equalSpeakersUseTheirNewestSet() {
         assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
     }
 
     @Test
-    void whoIsAloneUsesTheNewestAtOnce() {
+    void aSingleSpeakerUsesItsNewestSetImmediately() {
         assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
     }
 
@@ -42,7 +52,7 @@ final class RuleNegotiationTest {
     }
 
     @Test
-    void theOldestOriginalDecides() {
+    void theOldestMetalLbSpeakerDeterminesTheSet() {
         Peer current = new Original("v0.16.1");
         assertEquals(
                 RuleSet.CLASSIC_0_16, at(NOW, Map.of("b", SAME, "c", current)).rules());
@@ -72,7 +82,7 @@ final class RuleNegotiationTest {
     }
 
     @Test
-    void whoComesBackStartsTheTenSecondsAnew() {
+    void aReturningSpeakerRestartsTheHoldPeriod() {
         Map<String, Peer> mixed = Map.of("c", new Original("0.15"));
         at(NOW, mixed);
         assertEquals(10 * SECOND, at(NOW, ALONE).askAgain());
@@ -94,7 +104,7 @@ final class RuleNegotiationTest {
 
     /** A rolling update from version 0.1.0. */
     @Test
-    void besideASpeakerThatKnowsSetOneOnlyItHolds() {
+    void setOneAppliesWhileASpeakerSupportsOnlySetOne() {
         Peer old = new Ours(1, 1);
         assertEquals(new InForce(RuleSet.SET_1, 1, RuleNegotiation.NEVER), at(NOW, Map.of("b", old, "c", SAME)));
         assertEquals(new InForce(RuleSet.SET_1, 1, 11 * SECOND), at(SECOND, Map.of("c", SAME)));
@@ -127,7 +137,7 @@ final class RuleNegotiationTest {
     }
 
     @Test
-    void aNewcomerFollowsWhoGoesUp() {
+    void aNewSpeakerFollowsAPeerThatMovesUp() {
         Map<String, Peer> newcomer = Map.of("b", new Ours(4, 0), "c", new Ours(4, 0));
         assertEquals(0, rules.decide(NOW, NOW, newcomer).number());
         Map<String, Peer> risen = Map.of("b", SAME, "c", new Ours(4, 0));
@@ -137,7 +147,7 @@ final class RuleNegotiationTest {
     }
 
     @Test
-    void aSpeakerThatWasAwayHasNotGoneUp() {
+    void aRejoinedPeerDoesNotCountAsMovingUp() {
         rules.decide(NOW, NOW, Map.of("b", new Ours(4, 0), "c", new Ours(4, 0)));
         rules.decide(SECOND, NOW, Map.of("c", new Ours(4, 0)));
         assertEquals(
@@ -147,8 +157,8 @@ final class RuleNegotiationTest {
     }
 
     @Test
-    void aNewcomerDoesNotMistakeOneOriginalForAnother() {
-        // The others remember an older one that this speaker never met; what it sees is all that it can go by.
+    void aNewSpeakerUsesTheMetalLbVersionThatItSees() {
+        // The other speakers remember an older MetalLB speaker that this one never saw, so it uses what it sees.
         Map<String, Peer> mixed = Map.of("b", new Ours(4, 0), "c", new Original("0.17.0"));
         assertEquals(RuleSet.CLASSIC, rules.decide(NOW, NOW, mixed).rules());
     }

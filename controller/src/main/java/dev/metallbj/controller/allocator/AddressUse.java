@@ -106,31 +106,31 @@ final class AddressUse {
      * Returns why the Service may not use the IP, or null if it may. The only user of an IP may change its sharing key.
      */
     @Nullable
-    Refusal objection(Applicant applicant) {
+    Refusal objection(Applicant request) {
         if (!occupied) {
             return null;
         }
-        if (!sharing.sharesWith(applicant.sharing())) {
-            List<ServiceKey> others = othersThan(applicant.service());
+        if (!sharing.sharesWith(request.sharing())) {
+            List<ServiceKey> others = othersThan(request.service());
             if (!others.isEmpty()) {
-                return new Refusal.AddressInUse(applicant.service(), address, others, sharing, applicant.sharing());
+                return new Refusal.AddressInUse(request.service(), address, others, sharing, request.sharing());
             }
         }
-        return portConflict(applicant);
+        return portConflict(request);
     }
 
     /** Returns whether the Service could join if it had the sharing key and traffic policy of the current users. */
-    boolean couldAgree(Applicant applicant) {
-        return !sharing.key().isEmpty() && !applicant.sharing().key().isEmpty() && portConflict(applicant) == null;
+    boolean couldAgree(Applicant request) {
+        return !sharing.key().isEmpty() && !request.sharing().key().isEmpty() && portConflict(request) == null;
     }
 
-    private @Nullable Refusal portConflict(Applicant applicant) {
+    private @Nullable Refusal portConflict(Applicant request) {
         ServicePort first = null;
-        ServiceKey user = applicant.service();
+        ServiceKey user = request.service();
         int taken = 0;
-        for (ServicePort port : applicant.ports()) {
+        for (ServicePort port : request.ports()) {
             Assignment holder = holder(port);
-            if (holder != null && !holder.service().equals(applicant.service())) {
+            if (holder != null && !holder.service().equals(request.service())) {
                 if (first == null) {
                     first = port;
                     user = holder.service();

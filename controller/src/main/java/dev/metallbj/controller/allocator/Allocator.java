@@ -101,19 +101,19 @@ public final class Allocator {
     }
 
     /** Assigns exactly these IPs, in this order, and releases the Service's previous ones. */
-    public Allocation assign(Applicant applicant, List<IpAddress> addresses) {
+    public Allocation assign(Applicant request, List<IpAddress> addresses) {
         AllocatorPool pool = pools.poolOf(addresses);
         if (pool == null) {
             return new Refusal.NotInAnyPool(
                     addresses.stream().map(pools::placeOf).toList());
         }
-        Refusal refusal = checkAssignment(applicant, addresses, pool);
-        if (refusal != null) {
-            return refusal;
+        Refusal failure = checkAssignment(request, addresses, pool);
+        if (failure != null) {
+            return failure;
         }
-        Assignment old = assignments.get(applicant.service());
+        Assignment old = assignments.get(request.service());
         Assignment wanted = new Assignment(
-                applicant.service(), pool.name(), List.copyOf(addresses), applicant.ports(), applicant.sharing());
+                request.service(), pool.name(), List.copyOf(addresses), request.ports(), request.sharing());
         if (old != null && old.equals(wanted) && occupies(old)) {
             return old;
         }
@@ -125,57 +125,57 @@ public final class Allocator {
     }
 
     /** Assigns IPs from this pool, even if it has {@code autoAssign: false}. A Service that has IPs keeps them. */
-    public Allocation allocateFromPool(Applicant applicant, Families families, String poolName) {
-        Assignment present = assignments.get(applicant.service());
+    public Allocation allocateFromPool(Applicant request, Families families, String poolName) {
+        Assignment present = assignments.get(request.service());
         if (present != null) {
             Families assigned = Families.of(present.addresses());
             return families.preferDual() || families.sameAs(assigned)
-                    ? assign(applicant, present.addresses())
+                    ? assign(request, present.addresses())
                     : new Refusal.WrongFamily(assigned, families);
         }
         AllocatorPool pool = pools.byName(poolName);
         if (pool == null) {
             return new Refusal.UnknownPool(poolName, pools.names());
         }
-        List<IpAddress> chosen = chooseFirst(pool, applicant, families.attempts());
+        List<IpAddress> chosen = chooseFirst(pool, request, families.attempts());
         if (!chosen.isEmpty()) {
-            return assign(applicant, chosen);
+            return assign(request, chosen);
         }
-        return new Refusal.Exhausted(applicant.service(), List.of(explainFailure(pool, applicant, families)));
+        return new Refusal.Exhausted(request.service(), List.of(explainFailure(pool, request, families)));
     }
 
     /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */
-    public Allocation allocate(Applicant applicant, Families families) {
-        Assignment present = assignments.get(applicant.service());
+    public Allocation allocate(Applicant request, Families families) {
+        Assignment present = assignments.get(request.service());
         if (present != null) {
-            return assign(applicant, present.addresses());
+            return assign(request, present.addresses());
         }
         // The order of precedence is: a matching serviceAllocation, both families free, and then the pool order.
-        List<IpAddress> chosen = chooseAmong(pools.pinned(), applicant, families.roundsOverPinned());
+        List<IpAddress> chosen = chooseAmong(pools.pinned(), request, families.roundsOverPinned());
         if (chosen.isEmpty()) {
-            chosen = chooseAmong(pools.plain(), applicant, families.roundsOverPlain());
+            chosen = chooseAmong(pools.plain(), request, families.roundsOverPlain());
         }
         if (!chosen.isEmpty()) {
-            return assign(applicant, chosen);
+            return assign(request, chosen);
         }
-        return new Refusal.Exhausted(applicant.service(), explainFailure(applicant, families));
+        return new Refusal.Exhausted(request.service(), explainFailure(request, families));
     }
 
     /** Keeps {@code existing} and adds an address of the other family, from the same pool. */
-    public Allocation additional(Applicant applicant, IpAddress existing, String poolName) {
+    public Allocation additional(Applicant request, IpAddress existing, String poolName) {
         AllocatorPool pool = pools.byName(poolName);
         if (pool == null) {
             return new Refusal.UnknownPool(poolName, pools.names());
         }
         IpFamily missing = existing.family() == IpFamily.IPV4 ? IpFamily.IPV6 : IpFamily.IPV4;
-        IpAddress chosen = pool.of(missing).choose(applicant);
+        IpAddress chosen = pool.of(missing).choose(request);
         if (chosen == null) {
             PoolReason why = pool.of(missing).isEmpty()
                     ? new PoolReason(poolName, Why.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
-                    : explainFull(pool, applicant, Optional.of(missing), missing);
-            return new Refusal.Exhausted(applicant.service(), List.of(why));
+                    : explainFull(pool, request, Optional.of(missing), missing);
+            return new Refusal.Exhausted(request.service(), List.of(why));
         }
-        return assign(applicant, List.of(existing, chosen));
+        return assign(request, List.of(existing, chosen));
     }
 
     /** Releases the Service's IPs and returns its previous assignment. */
@@ -203,19 +203,19 @@ public final class Allocator {
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
-    public boolean assignsAutomatically(String poolName, Applicant applicant) {
+    public boolean assignsAutomatically(String poolName, Applicant request) {
         AllocatorPool pool = pools.byName(poolName);
-        return pool != null && pool.assignsAutomatically(applicant);
+        return pool != null && pool.assignsAutomatically(request);
     }
 
     /**
      * Describes the pools in the order in which they are tried automatically, with the reason for each one that is
      * skipped.
      */
-    public List<String> describePoolOrder(Applicant applicant) {
+    public List<String> describePoolOrder(Applicant request) {
         return Stream.concat(pools.pinned().stream(), pools.plain().stream())
                 .map(pool -> {
-                    if (pool.closedWithoutRequest(applicant) != null) {
+                    if (pool.closedWithoutRequest(request) != null) {
                         return pool.name() + " (skipped: serviceAllocation does not match)";
                     }
                     return pool.pool().autoAssign() ? pool.name() : pool.name() + " (skipped: autoAssign is false)";
@@ -240,10 +240,10 @@ public final class Allocator {
      * Returns whether only the sharing key or traffic policy prevents sharing these IPs: all their Services have a
      * sharing key, and no ports conflict.
      */
-    public boolean couldAgree(Applicant applicant, List<IpAddress> addresses) {
+    public boolean couldAgree(Applicant request, List<IpAddress> addresses) {
         for (IpAddress address : addresses) {
             AddressUse use = uses.get(address);
-            if (use != null && !use.couldAgree(applicant)) {
+            if (use != null && !use.couldAgree(request)) {
                 return false;
             }
         }
@@ -263,10 +263,10 @@ public final class Allocator {
         return pools;
     }
 
-    private @Nullable Refusal checkAssignment(Applicant applicant, List<IpAddress> addresses, AllocatorPool pool) {
-        Why closed = pool.closedOnRequest(applicant);
-        if (closed != null) {
-            return new Refusal.PoolNotForThisService(pool.name(), closed, applicant.service());
+    private @Nullable Refusal checkAssignment(Applicant request, List<IpAddress> addresses, AllocatorPool pool) {
+        Why obstacle = pool.closedOnRequest(request);
+        if (obstacle != null) {
+            return new Refusal.PoolNotForThisService(pool.name(), obstacle, request.service());
         }
         if (addresses.size() > 2) {
             return new Refusal.MoreThanTwo(List.copyOf(addresses));
@@ -277,9 +277,9 @@ public final class Allocator {
         }
         for (IpAddress address : addresses) {
             AddressUse use = uses.get(address);
-            Refusal refusal = use == null ? null : use.objection(applicant);
-            if (refusal != null) {
-                return refusal;
+            Refusal failure = use == null ? null : use.objection(request);
+            if (failure != null) {
+                return failure;
             }
         }
         return null;
@@ -287,11 +287,11 @@ public final class Allocator {
 
     /** Returns the IPs of the first pool that has any. Each round tries all pools again. */
     private static List<IpAddress> chooseAmong(
-            List<AllocatorPool> pools, Applicant applicant, List<List<Families>> rounds) {
+            List<AllocatorPool> pools, Applicant request, List<List<Families>> rounds) {
         for (List<Families> attempts : rounds) {
             for (AllocatorPool pool : pools) {
                 List<IpAddress> chosen =
-                        pool.assignsAutomatically(applicant) ? chooseFirst(pool, applicant, attempts) : List.of();
+                        pool.assignsAutomatically(request) ? chooseFirst(pool, request, attempts) : List.of();
                 if (!chosen.isEmpty()) {
                     return chosen;
                 }
@@ -301,9 +301,9 @@ public final class Allocator {
     }
 
     /** Returns the IPs of the first attempt that succeeds. */
-    private static List<IpAddress> chooseFirst(AllocatorPool pool, Applicant applicant, List<Families> attempts) {
+    private static List<IpAddress> chooseFirst(AllocatorPool pool, Applicant request, List<Families> attempts) {
         for (Families attempt : attempts) {
-            List<IpAddress> chosen = choose(pool, applicant, attempt);
+            List<IpAddress> chosen = choose(pool, request, attempt);
             if (!chosen.isEmpty()) {
                 return chosen;
             }
@@ -312,12 +312,12 @@ public final class Allocator {
     }
 
     /** Returns IPs of exactly these families, IPv4 first; empty if the pool cannot provide all of them. */
-    private static List<IpAddress> choose(AllocatorPool pool, Applicant applicant, Families families) {
-        IpAddress v4 = families.needsV4() ? pool.of(IpFamily.IPV4).choose(applicant) : null;
+    private static List<IpAddress> choose(AllocatorPool pool, Applicant request, Families families) {
+        IpAddress v4 = families.needsV4() ? pool.of(IpFamily.IPV4).choose(request) : null;
         if (families.needsV4() && v4 == null) {
             return List.of();
         }
-        IpAddress v6 = families.needsV6() ? pool.of(IpFamily.IPV6).choose(applicant) : null;
+        IpAddress v6 = families.needsV6() ? pool.of(IpFamily.IPV6).choose(request) : null;
         if (families.needsV6() && v6 == null) {
             return List.of();
         }
@@ -327,53 +327,53 @@ public final class Allocator {
         return v6 != null ? List.of(v6) : List.of();
     }
 
-    private List<PoolReason> explainFailure(Applicant applicant, Families families) {
+    private List<PoolReason> explainFailure(Applicant request, Families families) {
         List<PoolReason> reasons = new ArrayList<>();
         for (AllocatorPool pool : pools.pinned()) {
-            reasons.add(explainAutomaticFailure(pool, applicant, families));
+            reasons.add(explainAutomaticFailure(pool, request, families));
         }
         for (AllocatorPool pool : pools.plain()) {
-            reasons.add(explainAutomaticFailure(pool, applicant, families));
+            reasons.add(explainAutomaticFailure(pool, request, families));
         }
         // A message has room for only a few pools, and those that were tried matter most.
         reasons.sort(Comparator.comparing(reason -> !reason.why().tried()));
         return List.copyOf(reasons);
     }
 
-    private static PoolReason explainAutomaticFailure(AllocatorPool pool, Applicant applicant, Families families) {
-        Why closed = pool.closedWithoutRequest(applicant);
-        if (closed != null) {
-            return new PoolReason(pool.name(), closed);
+    private static PoolReason explainAutomaticFailure(AllocatorPool pool, Applicant request, Families families) {
+        Why obstacle = pool.closedWithoutRequest(request);
+        if (obstacle != null) {
+            return new PoolReason(pool.name(), obstacle);
         }
         return pool.pool().autoAssign()
-                ? explainFailure(pool, applicant, families)
+                ? explainFailure(pool, request, families)
                 : new PoolReason(pool.name(), Why.ONLY_ON_REQUEST);
     }
 
-    private static PoolReason explainFailure(AllocatorPool pool, Applicant applicant, Families families) {
+    private static PoolReason explainFailure(AllocatorPool pool, Applicant request, Families families) {
         if (families.attempts().isEmpty()) {
             return new PoolReason(pool.name(), Why.CONTRADICTION);
         }
         boolean v4 = !families.needsV4() || !pool.of(IpFamily.IPV4).isEmpty();
         boolean v6 = !families.needsV6() || !pool.of(IpFamily.IPV6).isEmpty();
         if (families.preferDual() ? v4 || v6 : v4 && v6) {
-            return explainFull(pool, applicant, families);
+            return explainFull(pool, request, families);
         }
         IpFamily lacking = v4 ? IpFamily.IPV6 : IpFamily.IPV4;
         return new PoolReason(pool.name(), Why.NO_SUCH_FAMILY, Optional.of(lacking), Optional.empty());
     }
 
-    private static PoolReason explainFull(AllocatorPool pool, Applicant applicant, Families families) {
-        boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(applicant) == null;
-        boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(applicant) == null;
+    private static PoolReason explainFull(AllocatorPool pool, Applicant request, Families families) {
+        boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(request) == null;
+        boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(request) == null;
         IpFamily lacking = v4 ? IpFamily.IPV4 : IpFamily.IPV6;
         boolean oneOfTwo = families == Families.DUAL && v4 != v6;
-        return explainFull(pool, applicant, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
+        return explainFull(pool, request, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
     }
 
     private static PoolReason explainFull(
-            AllocatorPool pool, Applicant applicant, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
-        Refusal conflict = pool.of(lacking).conflict(applicant);
+            AllocatorPool pool, Applicant request, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
+        Refusal conflict = pool.of(lacking).conflict(request);
         return new PoolReason(pool.name(), Why.FULL, oneOfTwo, Optional.ofNullable(conflict));
     }
 

@@ -72,32 +72,32 @@ final class AllocatorPool {
      * leave the pool open to requests.
      */
     @Nullable
-    Why closedOnRequest(Applicant applicant) {
-        return checkServiceAllocation(applicant, !namespaces.isEmpty());
+    Why closedOnRequest(Applicant request) {
+        return checkServiceAllocation(request, !namespaces.isEmpty());
     }
 
     /**
      * Returns why the Service does not get an IP of this pool automatically, apart from {@code autoAssign}, or null.
      */
     @Nullable
-    Why closedWithoutRequest(Applicant applicant) {
-        return checkServiceAllocation(applicant, boundToNamespaces());
+    Why closedWithoutRequest(Applicant request) {
+        return checkServiceAllocation(request, boundToNamespaces());
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
-    boolean assignsAutomatically(Applicant applicant) {
-        return pool.autoAssign() && closedWithoutRequest(applicant) == null;
+    boolean assignsAutomatically(Applicant request) {
+        return pool.autoAssign() && closedWithoutRequest(request) == null;
     }
 
-    private @Nullable Why checkServiceAllocation(Applicant applicant, boolean onlyNamespaces) {
+    private @Nullable Why checkServiceAllocation(Applicant request, boolean onlyNamespaces) {
         if (pool.serviceAllocation().isEmpty()) {
             return null;
         }
-        if (onlyNamespaces && !namespaces.contains(applicant.service().namespace())) {
+        if (onlyNamespaces && !namespaces.contains(request.service().namespace())) {
             return Why.NOT_FOR_NAMESPACE;
         }
         List<LabelSelector> selectors = pool.serviceAllocation().get().serviceSelectors();
-        return LabelSelector.anyOrNone(selectors, applicant.labels()) ? null : Why.NOT_SELECTED;
+        return LabelSelector.anyOrNone(selectors, request.labels()) ? null : Why.NOT_SELECTED;
     }
 
     int priority() {

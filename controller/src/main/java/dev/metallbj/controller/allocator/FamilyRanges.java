@@ -53,12 +53,12 @@ final class FamilyRanges {
      * and returns null if there is none.
      */
     @Nullable
-    IpAddress choose(Applicant applicant) {
+    IpAddress choose(Applicant request) {
         PoolRange range = firstWithFree();
         IpAddress free = range == null ? null : range.free().lowest();
-        SharingGroup group = groups.get(applicant.sharing());
+        SharingGroup group = groups.get(request.sharing());
         if (group != null) {
-            AddressUse shared = group.first(applicant, range, free);
+            AddressUse shared = group.first(request, range, free);
             if (shared != null) {
                 return shared.address();
             }
@@ -83,23 +83,23 @@ final class FamilyRanges {
      * @return null if no Service uses the key here
      */
     @Nullable
-    Refusal conflict(Applicant applicant) {
-        if (applicant.sharing().key().isEmpty()) {
+    Refusal conflict(Applicant request) {
+        if (request.sharing().key().isEmpty()) {
             return null;
         }
-        SharingGroup own = groups.get(applicant.sharing());
+        SharingGroup own = groups.get(request.sharing());
         if (own != null) {
-            return own.conflict(applicant);
+            return own.conflict(request);
         }
         SharingKey other = null;
         for (SharingKey key : groups.keySet()) {
             boolean lower = other == null || key.backend().compareTo(other.backend()) < 0;
-            if (lower && key.key().equals(applicant.sharing().key())) {
+            if (lower && key.key().equals(request.sharing().key())) {
                 other = key;
             }
         }
         SharingGroup others = other == null ? null : groups.get(other);
-        return others == null ? null : others.conflict(applicant);
+        return others == null ? null : others.conflict(request);
     }
 
     /** Counts an IP that has got its first Service. A shared IP counts once. */

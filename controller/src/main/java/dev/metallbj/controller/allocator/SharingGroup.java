@@ -37,12 +37,12 @@ final class SharingGroup {
      * @param limit considers only IPs before this one, which is in {@code limitRange}; null for no limit
      */
     @Nullable
-    AddressUse first(Applicant applicant, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
+    AddressUse first(Applicant request, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
         for (AddressUse use : uses) {
             if (limitRange != null && limit != null && !isBefore(use, limitRange, limit)) {
                 return null;
             }
-            if (use.admits(applicant.sharing(), applicant.ports())) {
+            if (use.admits(request.sharing(), request.ports())) {
                 return use;
             }
         }
@@ -51,8 +51,8 @@ final class SharingGroup {
 
     /** Returns what prevents the Service from joining the lowest of these IPs, or null. */
     @Nullable
-    Refusal conflict(Applicant applicant) {
-        return uses.isEmpty() ? null : uses.first().objection(applicant);
+    Refusal conflict(Applicant request) {
+        return uses.isEmpty() ? null : uses.first().objection(request);
     }
 
     private static boolean isBefore(AddressUse use, PoolRange range, IpAddress address) {

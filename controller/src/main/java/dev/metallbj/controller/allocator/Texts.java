@@ -65,8 +65,8 @@ final class Texts {
     }
 
     /** Explains why a pool's {@code serviceAllocation} excludes a Service of this namespace. */
-    static String closed(Why why, String namespace) {
-        return why == Why.NOT_FOR_NAMESPACE
+    static String closed(Why obstacle, String namespace) {
+        return obstacle == Why.NOT_FOR_NAMESPACE
                 ? "its serviceAllocation does not allow the namespace \"" + namespace + "\""
                 : "none of the serviceSelectors in its serviceAllocation match the service's labels";
     }
@@ -184,7 +184,7 @@ final class Texts {
         return any(pools, Why.CONTRADICTION) ? SuggestedFix.SET_FAMILY_POLICY : SuggestedFix.ADD_POOL;
     }
 
-    private static boolean any(List<PoolReason> pools, Why why) {
-        return pools.stream().anyMatch(reason -> reason.why() == why);
+    private static boolean any(List<PoolReason> pools, Why obstacle) {
+        return pools.stream().anyMatch(reason -> reason.why() == obstacle);
     }
 }

@@ -26,11 +26,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every step of allocation.json, state and error included, but for what behaviour 12 excepts. */
+/**
+ * Compares every step of {@code allocation.json}, including state and errors, except for the differences in behaviour
+ * 12.
+ */
 class AllocationVectorsTest {
     private static final SkippedRules SKIPPED = new SkippedRules("allocation.json");
-    private static final String TEXT_WITHOUT_POOL = "no available IPs without the pool: only class and words compared";
-    private static final String GOES_ON = "the message names pools and reasons: begins with the words of the original";
+    private static final String TEXT_WITHOUT_POOL =
+            "no available IPs without the pool: only the error class and key phrases are compared";
+    private static final String LONGER_MESSAGE =
+            "the message names pools and reasons: it must start with MetalLB's message";
     private static final String NIL = "<nil> in a message: must be class exhausted instead";
     private static final String COUNTERS = "counters of avoidBuggyIPs with a /32, or of 2^62 addresses and more";
     private static final String ONE_CLUSTER_IP = "PreferDualStack with one cluster IP: rest of the case";
@@ -137,7 +142,7 @@ class AllocationVectorsTest {
             }
             assertTrue(refusal.message().startsWith(error), step + " " + refusal.message());
             if (!refusal.message().equals(error)) {
-                SKIPPED.count(GOES_ON);
+                SKIPPED.count(LONGER_MESSAGE);
             }
         }
 
@@ -163,7 +168,7 @@ class AllocationVectorsTest {
         private void compareCounters(JsonNode step, Pool pool, JsonNode expected, PoolCounters actual) {
             assertEquals(expected.get("assignedIPv4").asLong(), actual.assignedIpv4(), step.toString());
             assertEquals(expected.get("assignedIPv6").asLong(), actual.assignedIpv6(), step.toString());
-            if (originalMiscounts(pool)) {
+            if (metalLbMiscounts(pool)) {
                 SKIPPED.count(COUNTERS);
                 return;
             }
@@ -172,7 +177,7 @@ class AllocationVectorsTest {
         }
     }
 
-    private static boolean originalMiscounts(Pool pool) {
+    private static boolean metalLbMiscounts(Pool pool) {
         if (pool.size(IpFamily.IPV6) >= 1L << 62) {
             return true;
         }

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Long random histories, compared after every step with a model that goes through every address, and with what must
- * always hold. The seeds are fixed: a failure names its own.
+ * Runs seeded random histories. After every step, it checks the invariants and compares the allocator with a
+ * brute-force model.
  */
 class AllocatorHistoryTest {
     private static final int HISTORIES = 40;
@@ -91,7 +91,7 @@ class AllocatorHistoryTest {
             }
         }
 
-        /** Many, and some of them in use. */
+        /** Sets many node IPs, some of which are already assigned. */
         private void setNodes() {
             Map<IpAddress, String> next = new HashMap<>();
             for (int i = random.nextInt(400); i > 0; i--) {
@@ -144,7 +144,7 @@ class AllocatorHistoryTest {
             Applicant applicant = applicant();
             Families families = KINDS.get(random.nextInt(KINDS.size()));
             if (allocator.assignment(applicant.service()).isPresent()) {
-                return; // it keeps what it has; the vectors show that
+                return; // It keeps its IPs, which AllocatorTest checks.
             }
             List<IpAddress> expected = List.of();
             for (Pool pool : pools) {
@@ -172,7 +172,7 @@ class AllocatorHistoryTest {
             return chosen;
         }
 
-        /** Those of nodes only when there is no other, unless they are shared already. */
+        /** Returns the expected IP. A node IP is used only if there is no other, or if it is already shared. */
         private Optional<IpAddress> lowest(Pool pool, Applicant applicant, IpFamily family) {
             Optional<IpAddress> better = lowest(pool, applicant, family, false);
             return better.isPresent() ? better : lowest(pool, applicant, family, true);
@@ -297,7 +297,7 @@ class AllocatorHistoryTest {
     }
 
     @Test
-    void theSizeOfAPoolCostsNothing() {
+    void aHugePoolNeedsOnlyOneInterval() {
         Allocator allocator = new Allocator();
         Pool eight = pool("eight", Cidr.containing(IpAddress.parse("198.0.0.0"), 8), true);
         Pool sixtyFour = pool("sixty-four", Cidr.containing(IpAddress.parse("2001:db8::"), 64), true);

@@ -21,9 +21,9 @@ class RefusalTest {
 
     private static String inUse(SharingKey theirs, SharingKey own) {
         String message = new Refusal.AddressInUse(ME, ADDRESS, List.of(OTHER), theirs, own).message();
-        String words = "can't change sharing key for \"d/me\", address also in use by d/other: ";
-        assertTrue(message.startsWith(words), message);
-        return message.substring(words.length());
+        String prefix = "can't change sharing key for \"d/me\", address also in use by d/other: ";
+        assertTrue(message.startsWith(prefix), message);
+        return message.substring(prefix.length());
     }
 
     @Test
@@ -47,7 +47,7 @@ class RefusalTest {
     }
 
     @Test
-    void whatWouldHelpDependsOnWhatIsWrong() {
+    void theSuggestedFixDependsOnTheCause() {
         assertEquals(
                 "no available IPs: the pool \"e\" has autoAssign false. "
                         + "To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool.",
@@ -58,7 +58,7 @@ class RefusalTest {
     }
 
     @Test
-    void whoIsInTheWayAndWhatDiffersIsSaid() {
+    void namesTheConflictingServiceAndTheDifference() {
         SharingKey cluster = new SharingKey("k", "");
         assertEquals(
                 "192.0.2.1 is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation",
@@ -82,7 +82,7 @@ class RefusalTest {
     }
 
     @Test
-    void aCharacterThatNoPoolHasInItsNameIsNamed() {
+    void namesANonAsciiCharacterInAPoolName() {
         assertEquals(
                 "unknown pool \"to\u2011web\", which has U+2011 (NON-BREAKING HYPHEN) after \"to\", instead of \"-\": "
                         + "the only pool is \"to-web\"",
@@ -90,7 +90,7 @@ class RefusalTest {
     }
 
     @Test
-    void whereRequestedAddressesLieIsSaid() {
+    void namesThePoolOfEachRequestedIp() {
         assertEquals(
                 "[\"192.0.2.1\"] is not allowed in config: 192.0.2.1 is not in any pool",
                 new Refusal.NotInAnyPool(List.of(new Place(ADDRESS, Optional.empty(), false))).message());
@@ -108,7 +108,7 @@ class RefusalTest {
     }
 
     @Test
-    void aMessageHasRoomHoweverManyPoolsThereAre() {
+    void limitsTheMessageForManyPools() {
         List<PoolReason> pools = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (int i = 0; i < 5000; i++) {
@@ -124,12 +124,12 @@ class RefusalTest {
     }
 
     @Test
-    void aMessageHasRoomHoweverManyUsersThereAreAndHoweverLongTheirKeys() {
+    void limitsTheMessageForManyServicesAndLongKeys() {
         List<ServiceKey> users = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             users.add(new ServiceKey("d", "s" + i));
         }
-        // 😀 is two characters of Java: a cut between them would leave broken text.
+        // The emoji is a surrogate pair, which truncation must not split.
         SharingKey key = new SharingKey("k" + "😀".repeat(100_000), "a=b");
         String message = new Refusal.AddressInUse(
                         ME, ADDRESS, users, key, new SharingKey(key.key(), "c=" + "d".repeat(100_000)))
@@ -138,6 +138,6 @@ class RefusalTest {
         assertTrue(message.startsWith("can't change sharing key for \"d/me\", address also in use by d/s0,d/s1,"));
         assertTrue(message.contains(" more: 192.0.2.1 is shared with the sharing key \"k😀"), message);
         assertTrue(message.contains("😀...\" (200001 characters)"), message);
-        assertTrue(new String(message.getBytes(UTF_8), UTF_8).equals(message), "broken text");
+        assertTrue(new String(message.getBytes(UTF_8), UTF_8).equals(message), "a surrogate pair was split");
     }
 }

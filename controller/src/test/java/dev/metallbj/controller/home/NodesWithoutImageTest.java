@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 
 class NodesWithoutImageTest {
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final List<String> messages = new ArrayList<>();
     private final NodesWithoutImage nodes = of(List.of("amd64", "arm64"));
 
     @Test
-    void aNodeWithAnotherProcessorIsToldOnce() {
+    void reportsAnUnsupportedArchitectureOnce() {
         nodes.begun();
         seen("a", "amd64");
         seen("r", "riscv64");
         seen("r", "riscv64");
-        assertEquals(List.of("r"), told);
+        assertEquals(List.of("r"), reported);
         String message = messages.getFirst();
         for (String part : List.of("riscv64", "amd64, arm64", "make image", "image.repository")) {
             assertTrue(message.contains(part), message);
@@ -30,39 +30,39 @@ class NodesWithoutImageTest {
     }
 
     @Test
-    void itIsToldAgainWhenItHasAnotherProcessor() {
+    void reportsAgainWhenTheArchitectureChanges() {
         nodes.begun();
         seen("r", "riscv64");
         seen("r", "s390x");
         seen("r", "arm64");
         seen("r", "riscv64");
-        assertEquals(List.of("r", "r", "r"), told);
+        assertEquals(List.of("r", "r", "r"), reported);
     }
 
     @Test
-    void aNodeOfTheSameNameIsAnother() {
+    void reportsARecreatedNodeAgain() {
         nodes.begun();
         seen("r", "riscv64");
         nodes.nodeChanged(new Change<>(Change.Kind.DELETED, "r", node(Map.of())));
         seen("r", "riscv64");
-        assertEquals(List.of("r", "r"), told);
+        assertEquals(List.of("r", "r"), reported);
     }
 
     @Test
-    void onlyTheLeaderTellsThem() {
+    void onlyTheLeaderEmitsEvents() {
         seen("r", "riscv64");
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), reported);
         nodes.begun();
-        assertEquals(List.of("r"), told);
+        assertEquals(List.of("r"), reported);
         nodes.ended();
         seen("s", "s390x");
-        assertEquals(List.of("r"), told);
+        assertEquals(List.of("r"), reported);
         nodes.begun();
-        assertEquals(List.of("r", "s"), told);
+        assertEquals(List.of("r", "s"), reported);
     }
 
     @Test
-    void whereNoSpeakerIsMissedNothingIsSaid() {
+    void ignoresNonLinuxNodesAndUnknownImages() {
         nodes.begun();
         changed("windows", Map.of("kubernetes.io/os", "windows", "kubernetes.io/arch", "arm"));
         changed("bare", Map.of());
@@ -70,25 +70,25 @@ class NodesWithoutImageTest {
         anyImage.begun();
         anyImage.nodeChanged(new Change<>(
                 Change.Kind.ADDED, "r", node(Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", "riscv64"))));
-        assertEquals(List.of(), told);
+        assertEquals(List.of(), reported);
     }
 
     @Test
-    void aNodeWithoutTheLabelIsToldOfThat() {
+    void reportsAMissingArchitectureLabel() {
         nodes.begun();
         changed("bare", Map.of("kubernetes.io/os", "linux"));
         assertTrue(messages.getFirst().contains("has no label kubernetes.io/arch"), messages.toString());
     }
 
-    private NodesWithoutImage of(List<String> processors) {
-        return new NodesWithoutImage(processors, (node, message) -> {
-            told.add(node);
+    private NodesWithoutImage of(List<String> architectures) {
+        return new NodesWithoutImage(architectures, (node, message) -> {
+            reported.add(node);
             messages.add(message);
         });
     }
 
-    private void seen(String name, String processor) {
-        changed(name, Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", processor));
+    private void seen(String name, String architecture) {
+        changed(name, Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", architecture));
     }
 
     private void changed(String name, Map<String, String> labels) {

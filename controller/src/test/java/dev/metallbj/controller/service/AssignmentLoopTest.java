@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** How much is written when thousands of Services wait, with the real planner, writes and thread. */
+/** Counts the writes and Events while thousands of Services are pending, with the real planner, queue and thread. */
 class AssignmentLoopTest {
 
     private static final int MANY = 2000;
@@ -71,7 +71,7 @@ class AssignmentLoopTest {
 
     @Test
     void afterTheEndOfATermNothingIsDecidedOrSent() throws Exception {
-        crowd(SOME);
+        createPending(SOME);
         services.takeWrites();
         thread.execute(loop::end);
         configure(pool("green", "192.0.2.0/24"));
@@ -82,8 +82,8 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void aNewPoolThatHelpsNobodyRewordsAHundredAtOnceAndThenOneASecond() throws Exception {
-        List<ServiceKey> waiting = crowd(MANY);
+    void rewordingIsLimitedToABurstOfAHundredAndThenOnePerSecond() throws Exception {
+        List<ServiceKey> waiting = createPending(MANY);
         events.clear();
 
         long begin = System.nanoTime();
@@ -105,9 +105,12 @@ class AssignmentLoopTest {
         int then = services.takeWrites().size();
         seconds = (System.nanoTime() - begin) / 1_000_000_000;
         assertTrue(then >= 2 && written + then <= 100 + seconds, written + " and " + then + " in " + seconds + " s");
-        assertEquals(GREEN + HELP, services.condition(waiting.getLast()).message(), "its turn comes in half an hour");
+        assertEquals(
+                GREEN + HELP,
+                services.condition(waiting.getLast()).message(),
+                "the rate limit delays the last Service by half an hour");
 
-        // One that changes itself does not wait for its turn.
+        // A Service that is edited bypasses the rate limit.
         services.annotate(waiting.getLast(), Map.of("example.com/touched", "yes"));
         on(() -> loop.changed(waiting.getLast()));
         settle(1);
@@ -115,8 +118,8 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void aRestartFindsNothingToSayOrWrite() throws Exception {
-        crowd(MANY);
+    void aRestartCausesNoWritesOrEvents() throws Exception {
+        createPending(MANY);
         events.clear();
 
         on(() -> loop.writes().close());
@@ -131,7 +134,7 @@ class AssignmentLoopTest {
 
     @Test
     void aFreedAddressIsOneWrite() throws Exception {
-        List<ServiceKey> waiting = crowd(SOME);
+        List<ServiceKey> waiting = createPending(SOME);
         events.clear();
 
         ServiceKey holder = new ServiceKey("shop", "holder");
@@ -145,15 +148,15 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void whatAGapHidesIsDecidedOnWhenAllOfItIsKnown() throws Exception {
+    void changesDuringARelistAreReconciledAfterIt() throws Exception {
         ServiceKey holder = services.create("holder", 0, Map.of());
         configure(pool("green", "192.0.2.1/32"));
         settle(1);
         services.takeWrites();
 
         on(() -> loop.hold());
-        ServiceKey heir = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
-        on(() -> loop.changed(heir));
+        ServiceKey successor = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
+        on(() -> loop.changed(successor));
         configure(pool("green", "192.0.2.1/32"), pool("blue", "198.51.100.8/32"));
         ServiceKey other = services.create("other", 6, Map.of());
         on(() -> loop.changed(other));
@@ -164,13 +167,13 @@ class AssignmentLoopTest {
         on(() -> loop.resume());
         settle(2);
 
-        assertEquals(List.of("192.0.2.1"), services.ips(heir));
+        assertEquals(List.of("192.0.2.1"), services.ips(successor));
         assertEquals(List.of("198.51.100.8"), services.ips(other));
         assertTrue(events.stream().noneMatch(event -> event.contains("Failed")), events::toString);
     }
 
     @Test
-    void aTermThatBeginsInAGapWaitsForItsEnd() throws Exception {
+    void aTermThatBeginsDuringARelistWaitsForItsEnd() throws Exception {
         ServiceKey old = services.create("old", 1, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
         configure(pool("green", "192.0.2.1/32"));
         settle(1);
@@ -180,7 +183,7 @@ class AssignmentLoopTest {
 
         loop = loop();
         on(() -> loop.hold());
-        ServiceKey heir = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
+        ServiceKey successor = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
         configure(pool("green", "192.0.2.1/32"));
         services.delete(old);
         on(() -> loop.deleted(old));
@@ -189,13 +192,13 @@ class AssignmentLoopTest {
         on(() -> loop.resume());
         settle(1);
 
-        assertEquals(List.of("192.0.2.1"), services.ips(heir));
+        assertEquals(List.of("192.0.2.1"), services.ips(successor));
         assertEquals(List.of("heir Normal IPAllocated: Assigned IP [\"192.0.2.1\"]"), List.copyOf(events));
     }
 
     @Test
-    void aPoolForAllOfThemIsOneWriteEach() throws Exception {
-        crowd(SOME);
+    void aLargeNewPoolCausesOneWritePerService() throws Exception {
+        createPending(SOME);
         events.clear();
 
         configure(pool("green", "192.0.2.1/32"), pool("large", "198.51.100.0/21"));
@@ -241,10 +244,10 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void anotherReasonIsWrittenAtOnce() throws Exception {
-        List<ServiceKey> waiting = crowd(SOME);
+    void aChangedReasonIsWrittenImmediately() throws Exception {
+        List<ServiceKey> waiting = createPending(SOME);
 
-        // Nobody is entitled to anything any more, which is more than other words for the same.
+        // No Service may use the pool now, so the reason changes and not only the message.
         configure(onlyOnRequest("green", "192.0.2.1/32"));
         settle(SOME);
 
@@ -253,7 +256,7 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void withoutAnyPoolNotAllAreToldAtOnce() throws Exception {
+    void noPoolsConditionsAreRateLimited() throws Exception {
         List<ServiceKey> keys = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             keys.add(services.create("w" + i, i, Map.of()));
@@ -269,23 +272,23 @@ class AssignmentLoopTest {
 
         configure(pool("green", "192.0.2.0/23"));
         settle(300);
-        assertEquals(300, services.takeWrites().size(), "the pool was quicker than the complaint");
+        assertEquals(300, services.takeWrites().size(), "the assignment replaces the deferred condition");
     }
 
     @Test
-    void anOldConfigurationIsNamedWhileThereIsNoPool() throws Exception {
+    void theLegacyConfigMapIsMentionedWhileThereIsNoPool() throws Exception {
         on(() -> loop.explainMissingPools(Optional.of("metallb-system/config")));
         ServiceKey web = services.create("web", 1, Map.of());
         configure();
         settle(1);
 
-        String words = "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config uses the"
+        String message = "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config uses the"
                 + " configuration format of MetalLB before 0.13, which is not supported: create an"
                 + " IPAddressPool for each of its address-pools, and an L2Advertisement or BGPAdvertisement"
                 + " to announce them, in the same namespace.";
-        assertEquals(new AssignedCondition(false, "NoPools", words), services.condition(web));
+        assertEquals(new AssignedCondition(false, "NoPools", message), services.condition(web));
         assertEquals(
-                List.of("web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + words),
+                List.of("web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + message),
                 List.copyOf(events));
         assertTrue(on(() -> loop.lacksPools()));
 
@@ -301,7 +304,7 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void anAnnotationThatDoesNotExistIsNamedOnce() throws Exception {
+    void anUnknownAnnotationIsReportedOnce() throws Exception {
         ServiceKey old = services.create("old", 1, Map.of());
         configure(pool("green", "192.0.2.0/29"));
         settle(1);
@@ -313,7 +316,7 @@ class AssignmentLoopTest {
                         + " you mean metallb.io/loadBalancerIPs?";
         assertEquals(1, events.stream().filter(named::equals).count(), events::toString);
 
-        // One more on a Service with an address, where nothing is written.
+        // Add one to a Service that has an IP, which needs no write.
         events.clear();
         Map<String, String> annotations = services.annotations(old);
         annotations.put("metallb.universe.tf/ip-pool", "green");
@@ -331,17 +334,17 @@ class AssignmentLoopTest {
         configure(pool("green", "192.0.2.0/28"));
         on(() -> loop.changed(old));
         settle(0);
-        assertEquals(List.of(), List.copyOf(events), "a restart is no news");
+        assertEquals(List.of(), List.copyOf(events), "a restart repeats no Event");
     }
 
     @Test
-    void theOldestIsServedFirstAlsoWhileItsComplaintIsBeingWritten() throws Exception {
+    void theOldestIsServedFirstEvenWhileItsConditionIsBeingWritten() throws Exception {
         List<ServiceKey> keys = new ArrayList<>();
         for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 4; i++) {
             keys.add(services.create("w" + (char) ('z' - i), i, Map.of()));
         }
         services.stall();
-        configure(); // The first are being told that there is no pool.
+        configure(); // The NoPools conditions of the first Services are now in flight.
 
         configure(pool("green", "192.0.2.1-192.0.2.2"));
         services.resume();
@@ -383,8 +386,8 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void theLogNamesTheOldestWithTheirWords() throws Exception {
-        crowd(SOME);
+    void theLogListsTheOldestPendingServicesWithTheirMessages() throws Exception {
+        createPending(SOME);
 
         List<String> longest = on(() -> PendingServiceReporter.longest(loop.waiting(), loop::words));
 
@@ -393,8 +396,8 @@ class AssignmentLoopTest {
         on(() -> new PendingServiceReporter(new Metrics()).log(loop.waiting(), loop::words));
     }
 
-    /** One has the only address, and all others wait for it; everybody has been told. */
-    private List<ServiceKey> crowd(int size) throws Exception {
+    /** Creates one Service that gets the only IP and this many pending ones, and waits until all are written. */
+    private List<ServiceKey> createPending(int size) throws Exception {
         services.create("holder", 0, Map.of());
         List<ServiceKey> waiting = new ArrayList<>();
         for (int i = 0; i < size; i++) {
@@ -412,7 +415,7 @@ class AssignmentLoopTest {
         on(() -> loop.configure(new Config(List.of(pools), List.of()), Map.of()));
     }
 
-    /** Until that many writes were made and no more come, and the watch has shown every Service that was written. */
+    /** Waits until at least that many writes were made and no more follow, and then delivers their watch events. */
     private void settle(int atLeast) throws Exception {
         long end = System.nanoTime() + 20_000_000_000L;
         int before;

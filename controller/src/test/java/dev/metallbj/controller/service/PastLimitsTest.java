@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What users are told past the limits of docs/reference/operations.md, and that it has room where it is told. */
+/** Checks the messages for requests beyond the documented limits, and that they fit in a condition and an Event. */
 class PastLimitsTest {
     private static final int POOLS = 1_000;
 
@@ -29,14 +29,14 @@ class PastLimitsTest {
                 .annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.1,192.0.2.2,192.0.2.3"))
                 .view());
 
-        AssignedCondition told = plan.write().orElseThrow().condition().orElseThrow();
-        assertEquals("Invalid", told.reason());
-        assertTrue(told.message().contains("at most one address of each family"), told.message());
+        AssignedCondition condition = plan.write().orElseThrow().condition().orElseThrow();
+        assertEquals("Invalid", condition.reason());
+        assertTrue(condition.message().contains("at most one address of each family"), condition.message());
         assertTrue(plan.after().isEmpty());
     }
 
     @Test
-    void aThousandFullPoolsAreToldInOneMessageThatHasRoomInStatusAndEvent() {
+    void theMessageForAThousandFullPoolsFitsInTheConditionAndTheEvent() {
         String longest = "p".repeat(249);
         List<Pool> pools = new ArrayList<>();
         for (int i = 0; i < POOLS; i++) {
@@ -48,10 +48,10 @@ class PastLimitsTest {
         }
         Plan plan = planner.plan(svc("late").view());
 
-        AssignedCondition told = plan.write().orElseThrow().condition().orElseThrow();
-        assertEquals("Exhausted", told.reason());
-        assertTrue(told.message().length() <= 1_000, told.message());
-        assertTrue(told.message().contains("and 998 more pools. Add addresses to a pool"), told.message());
+        AssignedCondition condition = plan.write().orElseThrow().condition().orElseThrow();
+        assertEquals("Exhausted", condition.reason());
+        assertTrue(condition.message().length() <= 1_000, condition.message());
+        assertTrue(condition.message().contains("and 998 more pools. Add addresses to a pool"), condition.message());
         assertEquals(1, plan.events().size());
         assertTrue(plan.events().getFirst().message().length() <= 1_024);
     }

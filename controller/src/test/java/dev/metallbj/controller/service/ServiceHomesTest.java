@@ -30,10 +30,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Homes of addresses, decided and written with the real loop, and an API server that is played. Writes are done at
- * once.
- */
+/** Tests how the real loop chooses and stores home nodes, with a fake API server that completes writes immediately. */
 class ServiceHomesTest {
     private static final L2Advertisement FOR_ALL =
             new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -69,32 +66,32 @@ class ServiceHomesTest {
     }
 
     @Test
-    void comeWithTheAddressInOneWrite() {
+    void theHomeNodeIsWrittenTogetherWithTheIp() {
         List<ServiceKey> keys = create(9);
         configure();
-        assertEquals(Map.of("a", 3, "b", 3, "c", 3), share(keys));
+        assertEquals(Map.of("a", 3, "b", 3, "c", 3), countByNode(keys));
         Map<ServiceKey, Integer> writes = services.takeWrites();
         assertEquals(9, writes.size());
         assertTrue(writes.values().stream().allMatch(count -> count == 1), writes::toString);
-        keys.forEach(this::look);
+        keys.forEach(this::reconcile);
         assertEquals(Map.of(), services.takeWrites());
     }
 
     @Test
-    void areLeftOutWhereNobodyKnowsWhoCanAnnounce() {
+    void noHomeNodeIsChosenWhileTheAnnouncersAreUnknown() {
         announcers = Optional.empty();
         List<ServiceKey> keys = create(1);
         configure();
         assertEquals("", home(keys.getFirst()));
         announcers = nodes("a");
-        look(keys.getFirst());
-        assertEquals("", home(keys.getFirst()), "its announcer becomes the home");
+        reconcile(keys.getFirst());
+        assertEquals("", home(keys.getFirst()), "it waits for its announcer to be confirmed");
         correct(keys.getFirst(), "b");
         assertTrue(home(keys.getFirst()).startsWith("b@"));
     }
 
     @Test
-    void goWithTheAddress() {
+    void theHomeNodeIsRemovedWithTheIp() {
         ServiceKey web = create(1).getFirst();
         configure();
         assertTrue(HomeNode.parse(home(web), 0).isPresent());
@@ -108,93 +105,93 @@ class ServiceHomesTest {
     }
 
     @Test
-    void areOneForAllThatShareAnAddress() {
+    void servicesThatShareAnIpHaveOneHomeNode() {
         Map<String, String> shares =
                 Map.of("metallb.io/allow-shared-ip", "key", "metallb.io/loadBalancerIPs", "192.0.2.7");
         ServiceKey first = services.create("first", 1, shares);
         configure();
         String node = node(first);
-        create(4).forEach(this::look);
+        create(4).forEach(this::reconcile);
         ServiceKey second = services.create("second", 2, shares, 81);
-        look(second);
+        reconcile(second);
         assertEquals(node, node(second));
 
         String other = node.equals("a") ? "b" : "a";
         annotate(second, "metallb.io/home", other);
-        look(second);
+        reconcile(second);
         assertEquals(other, node(second));
-        assertEquals(other, node(first), "who shares it follows");
+        assertEquals(other, node(first), "the other Service on the IP follows");
 
         services.delete(second);
         on(() -> loop.deleted(second));
-        look(first);
+        reconcile(first);
         assertEquals(other, node(first));
     }
 
     @Test
-    void areWhereTheUserSays() {
+    void aUserCanChooseTheHomeNode() {
         ServiceKey web = services.create("web", 1, Map.of("metallb.io/home", "c"));
         configure();
         assertTrue(home(web).startsWith("c@"), "asked for before it had an address");
 
         annotate(web, "metallb.io/home", "b");
         String revision = services.get(web).orElseThrow().resourceVersion();
-        look(web);
+        reconcile(web);
         assertEquals("b@" + revision, home(web));
         services.takeWrites();
-        look(web);
+        reconcile(web);
         assertEquals(Map.of(), services.takeWrites());
     }
 
     @Test
-    void aNodeThatDoesNotExistIsNamedOnceAndTheAddressStaysWhereItIs() {
+    void anUnknownNodeIsReportedOnceAndMovesNothing() {
         ServiceKey web = create(1).getFirst();
         configure();
         String before = node(web);
         events.clear();
         services.takeWrites();
         annotate(web, "metallb.io/home", "nod-1");
-        look(web);
-        look(web);
+        reconcile(web);
+        reconcile(web);
         assertEquals(
                 List.of("s0 UnknownHome: The annotation metallb.io/home of the Service shop/s0 has no effect:"
                         + " \"nod-1\" is not a node of this cluster. Set it to a name from kubectl get nodes, or"
                         + " leave it empty (metallb.io/home=) to let the controller choose a node"),
                 List.copyOf(events));
-        assertEquals(before, node(web), "the home that it has had");
+        assertEquals(before, node(web), "the home node is unchanged");
 
         events.clear();
         annotate(web, "metallb.io/home", "Node One!");
-        look(web);
+        reconcile(web);
         assertEquals(1, events.size());
         assertTrue(events.element().contains("\"Node One!\" is not a valid node name"), events::toString);
         assertEquals(before, node(web));
     }
 
     @Test
-    void areSpreadOnRequestWithFewMoves() {
+    void rebalancingSpreadsHomeNodesWithFewMoves() {
         List<ServiceKey> keys = create(12);
         announcers = nodes("a");
         configure();
-        assertEquals(Map.of("a", 12), share(keys));
+        assertEquals(Map.of("a", 12), countByNode(keys));
         announcers = nodes("a", "b", "c");
         for (ServiceKey key : keys) {
             annotate(key, "metallb.io/home", "");
-            look(key);
+            reconcile(key);
         }
-        assertEquals(Map.of("a", 4, "b", 4, "c", 4), share(keys));
+        assertEquals(Map.of("a", 4, "b", 4, "c", 4), countByNode(keys));
         Map<ServiceKey, String> homes = new HashMap<>();
         keys.forEach(key -> homes.put(key, node(key)));
         for (ServiceKey key : keys) {
             annotate(key, "metallb.io/home", "");
-            look(key);
+            reconcile(key);
             assertEquals(homes.get(key), node(key));
         }
     }
 
     /** Without the condition, only the speakers know which node announces a Service. */
     @Test
-    void whatWasAskedForBeforeARestartWaitsForTheSpeakers() {
+    void rebalancingAfterARestartWaitsForSpeakerReports() {
         List<ServiceKey> keys = create(6);
         configure();
         keys.forEach(key -> annotate(key, "metallb.io/home", ""));
@@ -207,14 +204,14 @@ class ServiceHomesTest {
         loop = loop();
         services.takeWrites();
         configure();
-        keys.forEach(this::look);
+        keys.forEach(this::reconcile);
         assertEquals(Map.of(), services.takeWrites());
 
         assertEquals(6, on(() -> loop.rebalanceRequests().size()));
         for (ServiceKey key : keys) {
             correct(key, "b");
         }
-        assertEquals(Map.of("a", 2, "b", 2, "c", 2), share(keys));
+        assertEquals(Map.of("a", 2, "b", 2, "c", 2), countByNode(keys));
     }
 
     @Test
@@ -227,34 +224,35 @@ class ServiceHomesTest {
         configure();
         assertEquals(Map.of(), services.takeWrites());
         ServiceKey late = services.create("late", 100, Map.of());
-        look(late);
+        reconcile(late);
         keys.add(late);
-        assertEquals(List.of(2, 2, 3), share(keys).values().stream().sorted().toList());
+        assertEquals(
+                List.of(2, 2, 3), countByNode(keys).values().stream().sorted().toList());
     }
 
     @Test
-    void followTheAnnouncer() {
+    void theHomeNodeFollowsTheAnnouncer() {
         List<ServiceKey> keys = create(3);
         configure();
         for (ServiceKey key : keys) {
             correct(key, "c");
         }
-        assertEquals(Map.of("c", 3), share(keys));
+        assertEquals(Map.of("c", 3), countByNode(keys));
         services.takeWrites();
         correct(keys.getFirst(), "c");
         correct(new ServiceKey("shop", "unknown"), "c");
         assertEquals(Map.of(), services.takeWrites());
     }
 
-    /** As GitOps does with what stands in Git. */
+    /** A GitOps tool keeps restoring the value from Git. */
     @Test
-    void whoPutsATextBackForEverIsNotAnsweredForEver() {
+    void correctionsOfARestoredValueAreRateLimited() {
         ServiceKey web = create(1).getFirst();
         configure();
         services.takeWrites();
         for (int i = 0; i < 20; i++) {
             annotate(web, "metallb.io/home", "b");
-            look(web);
+            reconcile(web);
         }
         assertEquals(3, services.takeWrites().get(web));
         assertEquals("b", home(web));
@@ -262,7 +260,7 @@ class ServiceHomesTest {
         assertEquals("b", home(web));
     }
 
-    /** From a backup of another cluster. */
+    /** The annotations come from a backup of another cluster. */
     @Test
     void homesOfAnotherClusterCountWhereTheNodeExists() {
         ServiceKey known = services.create("known", 1, Map.of("metallb.io/home", "b@99999999"));
@@ -279,7 +277,7 @@ class ServiceHomesTest {
         ServiceKey web = assigned();
         StoredState before = services.state(web);
         services.annotate(web, POOL_ONLY);
-        look(web);
+        reconcile(web);
         restart();
         assertEquals(Map.of(), services.takeWrites());
         assertEquals(before.withoutAnnotations(), services.state(web));
@@ -289,12 +287,12 @@ class ServiceHomesTest {
         String other = otherNode(web);
         correct(web, other);
         annotate(web, "metallb.io/loadBalancerIPs", "192.0.2.9");
-        look(web);
+        reconcile(web);
         assertEquals(Optional.of("192.0.2.9,192.0.2.0"), services.state(web).history());
         assertEquals(services.state(web).withoutAnnotations(), services.state(web));
 
         annotate(web, "metallb.io/home", "c");
-        look(web);
+        reconcile(web);
         assertEquals("c", storedNode(web), "a request still works");
         assertEquals("", home(web), "and is removed afterwards");
     }
@@ -308,7 +306,7 @@ class ServiceHomesTest {
         services.takeWrites();
         services.annotate(web, exported);
         assertEquals(other, services.get(web).orElseThrow().home().orElseThrow().name());
-        look(web);
+        reconcile(web);
         restart();
         assertEquals(Map.of(), services.takeWrites());
         assertEquals(other, storedNode(web));
@@ -319,7 +317,7 @@ class ServiceHomesTest {
         ServiceKey web = assigned();
         String before = storedNode(web);
         annotate(web, "metallb.io/home", otherNode(web) + "@99999");
-        look(web);
+        reconcile(web);
         assertEquals(before, storedNode(web));
         assertEquals(services.state(web).home(), services.state(web).homeAnnotation());
     }
@@ -330,7 +328,7 @@ class ServiceHomesTest {
         annotationCopies = false;
         restart();
         ServiceKey web = services.create("web", 50, Map.of());
-        look(web);
+        reconcile(web);
         assertEquals(Map.of(old, 1, web, 1), services.takeWrites());
         assertEquals(POOL_ONLY, services.annotations(old));
         assertEquals(POOL_ONLY, services.annotations(web));
@@ -341,7 +339,7 @@ class ServiceHomesTest {
         services.takeWrites();
         for (int i = 0; i < 20; i++) {
             services.annotate(web, POOL_ONLY);
-            look(web);
+            reconcile(web);
         }
         assertEquals(Map.of(web, 2), services.takeWrites(), "three writes a minute, including the first");
 
@@ -386,11 +384,11 @@ class ServiceHomesTest {
         on(() -> loop.deleted(web));
 
         ServiceKey copy = services.create("copy", 20, exported);
-        look(copy);
+        reconcile(copy);
         assertEquals(List.of("198.51.100.0"), services.ips(copy));
         assertEquals(Optional.of("198.51.100.0"), services.state(copy).history(), "the copied IP is not recorded");
 
-        look(services.create("s0", 30, exported));
+        reconcile(services.create("s0", 30, exported));
         assertEquals(List.of("192.0.2.0"), services.ips(web));
     }
 
@@ -438,22 +436,22 @@ class ServiceHomesTest {
 
     private void configure(Pool... pools) {
         on(() -> loop.configure(new Config(List.of(pools), List.of()), Map.of()));
-        on(() -> {}); // what the ended writes have queued
+        on(() -> {}); // Wait for the result handlers of the finished writes.
     }
 
     private void annotate(ServiceKey key, String name, String value) {
         annotate(key, Map.of(name, value));
     }
 
-    /** Adds these to the others. */
+    /** Adds annotations and keeps the existing ones. */
     private void annotate(ServiceKey key, Map<String, String> more) {
         Map<String, String> all = services.annotations(key);
         all.putAll(more);
         services.annotate(key, all);
     }
 
-    /** The watch tells of a change of this Service. */
-    private void look(ServiceKey key) {
+    /** Delivers a watch event for the Service, and waits for the resulting write. */
+    private void reconcile(ServiceKey key) {
         on(() -> loop.changed(key));
         on(() -> {});
         on(() -> {});
@@ -473,7 +471,7 @@ class ServiceHomesTest {
         return HomeNode.parse(home(key), 0).map(HomeNode::name).orElse("");
     }
 
-    private Map<String, Integer> share(List<ServiceKey> keys) {
+    private Map<String, Integer> countByNode(List<ServiceKey> keys) {
         Map<String, Integer> share = new TreeMap<>();
         keys.forEach(key -> share.merge(node(key), 1, Integer::sum));
         return share;

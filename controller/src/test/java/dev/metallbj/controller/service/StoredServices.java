@@ -30,10 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * What API server and watch are to the loop, for thousands of Services: keeps them, takes writes, and counts. The real
- * one is in the lab's tests.
- */
+/** An in-memory API server and watch cache that counts writes. The lab's tests use a real API server. */
 final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
 
     private final Map<ServiceKey, Service> stored = new ConcurrentHashMap<>();
@@ -41,7 +38,7 @@ final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
     private volatile CountDownLatch stalled = new CountDownLatch(0);
     private final AtomicLong versions = new AtomicLong();
 
-    /** A load balancer with port 80, created in this second. */
+    /** Creates a LoadBalancer Service with port 80 and this creation time. */
     ServiceKey create(String name, int second, Map<String, String> annotations) {
         return create(name, second, annotations, 80);
     }
@@ -107,14 +104,14 @@ final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
         stored.remove(key);
     }
 
-    /** How often each Service was written since the last call. */
+    /** Returns the number of writes to each Service since the last call. */
     Map<ServiceKey, Integer> takeWrites() {
         Map<ServiceKey, Integer> taken = Map.copyOf(writes);
         taken.forEach(writes::remove);
         return taken;
     }
 
-    /** Which Services were written since then. */
+    /** Returns the Services that were written since the last call of {@link #takeWrites}. */
     Set<ServiceKey> written() {
         return Set.copyOf(writes.keySet());
     }
@@ -141,7 +138,7 @@ final class StoredServices implements LatestServiceCache.Cache, StatusWriter {
         return List.copyOf(stored.values());
     }
 
-    /** Until {@link #resume} no write comes to an end. */
+    /** Blocks all writes until {@link #resume}. */
     void stall() {
         stalled = new CountDownLatch(1);
     }

@@ -12,12 +12,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** Services as the watch delivers them. */
+/** Creates Services as the watch delivers them. */
 public final class TestServices {
 
     private TestServices() {}
 
-    /** In namespace {@code shop}, with these addresses in its status. */
+    /** Returns a Service in the namespace {@code shop} with these IPs in its status. */
     public static Service service(String name, String uid, int resourceVersion, String... ips) {
         Service service = new Service();
         service.setMetadata(new ObjectMetaBuilder()
@@ -35,7 +35,7 @@ public final class TestServices {
         return service;
     }
 
-    /** The same, with the annotation that says which pool the address is from. */
+    /** Adds the pool annotation to the Service. */
     public static Service fromPool(String pool, Service service) {
         service.setMetadata(new ObjectMetaBuilder(service.getMetadata())
                 .withAnnotations(Map.of(ServiceAnnotations.ALLOCATED_FROM, pool))
@@ -43,7 +43,7 @@ public final class TestServices {
         return service;
     }
 
-    /** The same, with our condition in its status. */
+    /** Adds the Assigned condition to the Service. */
     public static Service saying(AssignedCondition condition, Service service) {
         service.setStatus(new ServiceStatus(
                 service.getStatus().loadBalancer(),

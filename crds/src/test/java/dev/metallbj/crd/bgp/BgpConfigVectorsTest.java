@@ -159,11 +159,11 @@ class BgpConfigVectorsTest {
         all.communities().forEach(community -> reviews.add(BgpReview.of(community, all.communities())));
         all.advertisements()
                 .forEach(each -> reviews.add(BgpReview.of(each, all.advertisements(), one.pools(), all.communities())));
-        Set<String> refusing = reviews.stream()
+        Set<String> rejecting = reviews.stream()
                 .flatMap(review -> review.problemsOn(one.nodes()).stream())
                 .map(problem -> problem.object().split(" ", 2)[0])
                 .collect(Collectors.toSet());
-        assertEquals(expected, refusing, one::toString);
+        assertEquals(expected, rejecting, one::toString);
     }
 
     private static List<Case> cases() throws IOException {

@@ -56,7 +56,7 @@ class BgpParserFuzzTest {
             assertEquals(parsed, cluster.parse(), json);
             rejected += parsed.problems().isEmpty() ? 0 : 1;
         }
-        assertTrue(rejected > 0 && rejected < INPUTS, rejected + " refused");
+        assertTrue(rejected > 0 && rejected < INPUTS, rejected + " objects were rejected");
     }
 
     private JsonNode mutated(JsonNode json) {

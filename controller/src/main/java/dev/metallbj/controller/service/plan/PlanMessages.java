@@ -33,8 +33,8 @@ public final class PlanMessages {
                 + "\"";
     }
 
-    static String without(Assignment assignment, IpFamily missing, Refusal refusal) {
-        return assigned(assignment) + ", but no " + missing + " address: " + refusal.message();
+    static String without(Assignment assignment, IpFamily missing, Refusal failure) {
+        return assigned(assignment) + ", but no " + missing + " address: " + failure.message();
     }
 
     /**

@@ -38,7 +38,7 @@ final class PlanningPass {
     private final Allocator allocator;
     private final ServiceView service;
     private final ServiceKey key;
-    private final Applicant applicant;
+    private final Applicant request;
     private final Optional<String> oldConfigMap;
     private final Optional<Moment> moment;
     private final PlanBuilder builder;
@@ -60,7 +60,7 @@ final class PlanningPass {
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
-        this.applicant = service.applicant();
+        this.request = service.applicant();
         this.oldConfigMap = oldConfigMap;
         this.moment = moment;
         this.builder = new PlanBuilder(allocator, service);
@@ -121,9 +121,9 @@ final class PlanningPass {
         RequestedAddresses requested = RequestedAddresses.of(service);
         Optional<Allocation> keptAll = current.isEmpty() || !known.allow(current)
                 ? Optional.empty()
-                : Optional.of(allocator.assign(applicant, current));
-        if (keptAll.isPresent() && keptAll.get() instanceof Refusal refusal) {
-            Optional<Waiting> sharingGrace = gracePeriodForSharedIp(refusal, current);
+                : Optional.of(allocator.assign(request, current));
+        if (keptAll.isPresent() && keptAll.get() instanceof Refusal failure) {
+            Optional<Waiting> sharingGrace = gracePeriodForSharedIp(failure, current);
             if (sharingGrace.isPresent()) {
                 allocator.unassign(key);
                 keepOne(
@@ -134,7 +134,7 @@ final class PlanningPass {
             builder.addEvent(normal(
                     "ClearAssignment",
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
-                            + refusal.message()));
+                            + failure.message()));
         }
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         return switch (requested) {
@@ -169,7 +169,7 @@ final class PlanningPass {
 
     private PreviousAddressAssigner previousAddresses(Collection<IpAddress> addresses) {
         return new PreviousAddressAssigner(
-                allocator, applicant, service.annotations().addressPool(), addresses);
+                allocator, request, service.annotations().addressPool(), addresses);
     }
 
     /** Returns the current and then the previous IPs, newest first, without previous IPs that now belong to nodes. */
@@ -201,10 +201,10 @@ final class PlanningPass {
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
-    private Optional<Waiting> gracePeriodForSharedIp(Refusal refusal, List<IpAddress> current) {
+    private Optional<Waiting> gracePeriodForSharedIp(Refusal failure, List<IpAddress> current) {
         if (moment.isEmpty()
-                || !(refusal instanceof Refusal.AddressInUse)
-                || !allocator.couldAgree(applicant, current)
+                || !(failure instanceof Refusal.AddressInUse)
+                || !allocator.couldAgree(request, current)
                 || !requestsNothingElse(current, allocator.poolOf(current).orElse(""))) {
             return Optional.empty();
         }
@@ -257,11 +257,11 @@ final class PlanningPass {
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
                             + ": it is from the pool \"" + found.get() + "\"");
         }
-        return switch (allocator.assign(applicant, sortForStatus(addresses))) {
-            case Refusal refusal ->
+        return switch (allocator.assign(request, sortForStatus(addresses))) {
+            case Refusal failure ->
                 rejectRequest(
-                        Waiting.after(refusal, addresses, families, hasSharingKey()),
-                        refusal.message(),
+                        Waiting.after(failure, addresses, families, hasSharingKey()),
+                        failure.message(),
                         addresses,
                         families,
                         current);
@@ -305,11 +305,11 @@ final class PlanningPass {
         }
         allocator.unassign(key);
         return switch (choose(families)) {
-            case Refusal refusal ->
+            case Refusal failure ->
                 families == Families.DUAL
-                        ? keepOneOfTwo(refusal, current)
+                        ? keepOneOfTwo(failure, current)
                         : builder.refused(
-                                Waiting.after(refusal, List.of(), families, hasSharingKey()), refusal.message());
+                                Waiting.after(failure, List.of(), families, hasSharingKey()), failure.message());
             case Assignment assignment -> reportAllocation(assignment, families, current);
         };
     }
@@ -326,7 +326,7 @@ final class PlanningPass {
         allocator.unassign(key);
         return choose(Families.DUAL) instanceof Assignment both
                 ? both
-                : (Assignment) allocator.assign(applicant, remaining.addresses());
+                : (Assignment) allocator.assign(request, remaining.addresses());
     }
 
     private Plan reportAllocation(Assignment assignment, Families families, List<IpAddress> current) {
@@ -353,33 +353,33 @@ final class PlanningPass {
     }
 
     /** Handles a Service that requires both families when no pool has them. It keeps the one IP that it has. */
-    private Plan keepOneOfTwo(Refusal refusal, List<IpAddress> current) {
-        Waiting waiting = Waiting.after(refusal, List.of(), Families.DUAL, true);
+    private Plan keepOneOfTwo(Refusal failure, List<IpAddress> current) {
+        Waiting waiting = Waiting.after(failure, List.of(), Families.DUAL, true);
         Optional<Assignment> kept = keepOne(current, Families.DUAL);
         if (kept.isEmpty()) {
             return builder.refused(
-                    Waiting.after(refusal, List.of(), Families.DUAL, hasSharingKey()), refusal.message());
+                    Waiting.after(failure, List.of(), Families.DUAL, hasSharingKey()), failure.message());
         }
         // It can use either a second IP or a new pair, so it cannot share a queue with other pending Services.
         Waiting forBoth = waiting instanceof Waiting.ForPools found
                 ? new Waiting.ForPools(found.pools(), Families.DUAL, true, true)
                 : new Waiting.ForConfiguration(PendingReason.SECOND_FAMILY_MISSING);
-        return reportMissingFamily(kept.get(), refusal, "RequireDualStack", forBoth, current);
+        return reportMissingFamily(kept.get(), failure, "RequireDualStack", forBoth, current);
     }
 
     private Allocation choose(Families families) {
         ServiceAnnotations annotations = service.annotations();
         if (!annotations.addressPool().isEmpty()) {
-            return allocator.allocateFromPool(applicant, families, annotations.addressPool());
+            return allocator.allocateFromPool(request, families, annotations.addressPool());
         }
         if (annotations.formerlyFrom().isPresent()) {
             Allocation previousAssignment = allocator.allocateFromPool(
-                    applicant, families, annotations.formerlyFrom().get());
+                    request, families, annotations.formerlyFrom().get());
             if (previousAssignment instanceof Assignment) {
                 return previousAssignment;
             }
         }
-        return allocator.allocate(applicant, families);
+        return allocator.allocate(request, families);
     }
 
     /** Adds the second family if the Service prefers both and has only one. */
@@ -393,11 +393,11 @@ final class PlanningPass {
                 builder.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
                 yield builder.settled(both);
             }
-            case Refusal refusal -> {
+            case Refusal failure -> {
                 Families missing = Families.only(missingFamily(assignment));
                 yield reportMissingFamily(
                         assignment,
-                        refusal,
+                        failure,
                         "PreferDualStack",
                         new Waiting.ForPools(Set.of(assignment.pool()), missing, hasSharingKey(), true),
                         current);
@@ -410,14 +410,14 @@ final class PlanningPass {
     }
 
     private Plan reportMissingFamily(
-            Assignment assignment, Refusal refusal, String policy, Waiting waiting, List<IpAddress> current) {
+            Assignment assignment, Refusal failure, String policy, Waiting waiting, List<IpAddress> current) {
         IpFamily missing = missingFamily(assignment);
         List<IpAddress> lost =
                 current.stream().filter(address -> address.family() == missing).toList();
         builder.addEvent(normal(
                 "AdditionalAssignFailed",
-                "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(refusal.message(), lost)));
-        String text = PlanMessages.without(assignment, missing, refusal);
+                "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(failure.message(), lost)));
+        String text = PlanMessages.without(assignment, missing, failure);
         return builder.settled(
                 assignment,
                 Optional.of(waiting),
@@ -438,12 +438,10 @@ final class PlanningPass {
             return kept;
         }
         // The Service already has these IPs, so only their order can change.
-        return allocator.assign(applicant, sortForStatus(kept.addresses())) instanceof Assignment sorted
-                ? sorted
-                : kept;
+        return allocator.assign(request, sortForStatus(kept.addresses())) instanceof Assignment sorted ? sorted : kept;
     }
 
     private boolean hasSharingKey() {
-        return !applicant.sharing().key().isEmpty();
+        return !request.sharing().key().isEmpty();
     }
 }

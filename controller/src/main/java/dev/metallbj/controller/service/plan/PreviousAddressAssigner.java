@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class PreviousAddressAssigner {
     private final Allocator allocator;
-    private final Applicant applicant;
+    private final Applicant request;
     private final String pool;
     private final List<IpAddress> previous;
 
@@ -26,9 +26,9 @@ final class PreviousAddressAssigner {
      * @param pool the pool that the Service requests; empty for any
      * @param previous the previous IPs, in the order in which they are tried
      */
-    PreviousAddressAssigner(Allocator allocator, Applicant applicant, String pool, Collection<IpAddress> previous) {
+    PreviousAddressAssigner(Allocator allocator, Applicant request, String pool, Collection<IpAddress> previous) {
         this.allocator = allocator;
-        this.applicant = applicant;
+        this.request = request;
         this.pool = pool;
         this.previous = List.copyOf(previous);
     }
@@ -83,14 +83,14 @@ final class PreviousAddressAssigner {
         Optional<Assignment> both = addPreviousSecond(one);
         return both.isPresent()
                 ? both.get()
-                : allocator.additional(applicant, one.addresses().getFirst(), one.pool());
+                : allocator.additional(request, one.addresses().getFirst(), one.pool());
     }
 
     private Optional<Assignment> addPreviousSecond(Assignment one) {
         IpAddress first = one.addresses().getFirst();
         for (IpAddress other : previous) {
             if (other.family() != first.family()
-                    && allocator.assign(applicant, List.of(first, other)) instanceof Assignment both) {
+                    && allocator.assign(request, List.of(first, other)) instanceof Assignment both) {
                 return Optional.of(both);
             }
         }
@@ -100,7 +100,7 @@ final class PreviousAddressAssigner {
     private Optional<Assignment> take(IpAddress address) {
         List<IpAddress> one = List.of(address);
         boolean inRequestedPool = pool.isEmpty() || allocator.poolOf(one).equals(Optional.of(pool));
-        return inRequestedPool && allocator.assign(applicant, one) instanceof Assignment taken
+        return inRequestedPool && allocator.assign(request, one) instanceof Assignment taken
                 ? Optional.of(taken)
                 : Optional.empty();
     }
@@ -110,7 +110,7 @@ final class PreviousAddressAssigner {
         if (both.addresses().getFirst().isV4()) {
             return both;
         }
-        return allocator.assign(applicant, both.addresses().reversed()) instanceof Assignment reordered
+        return allocator.assign(request, both.addresses().reversed()) instanceof Assignment reordered
                 ? reordered
                 : both;
     }

@@ -66,8 +66,8 @@ public sealed interface Waiting {
      *
      * @param requested the IPs that it requests; may be empty
      */
-    static Waiting after(Refusal refusal, List<IpAddress> requested, Families families, boolean shares) {
-        return switch (refusal) {
+    static Waiting after(Refusal failure, List<IpAddress> requested, Families families, boolean shares) {
+        return switch (failure) {
             case Refusal.NotInAnyPool _, Refusal.PoolNotForThisService _ ->
                 new ForConfiguration(PendingReason.NOT_ALLOWED);
             case Refusal.UnknownPool _ -> new ForConfiguration(PendingReason.UNKNOWN_POOL);

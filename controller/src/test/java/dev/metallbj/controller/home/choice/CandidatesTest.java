@@ -30,7 +30,7 @@ class CandidatesTest {
     }
 
     @Test
-    void everyNodeWithASpeakerMayBeOne() throws Exception {
+    void everyNodeWithASpeakerIsACandidate() throws Exception {
         assertEquals(Set.of("a", "b", "c"), of(NO_LABELS, advertisement(List.of(), List.of(), List.of())));
         speaking = Set.of("a", "gone");
         assertEquals(Set.of("a"), of(NO_LABELS, advertisement(List.of(), List.of(), List.of())));
@@ -38,19 +38,19 @@ class CandidatesTest {
     }
 
     @Test
-    void oneThatIsCordonedOrNotReadyIsNone() throws Exception {
+    void aCordonedOrNotReadyNodeIsNoCandidate() throws Exception {
         nodes.put("b", new NodeFacts("b", NO_LABELS, false));
         assertEquals(Set.of("a", "c"), of(NO_LABELS, advertisement(List.of(), List.of(), List.of())));
     }
 
     @Test
-    void anExcludedOneIsNoFirstChoice() throws Exception {
+    void aNodeWithTheExclusionLabelIsALastResort() throws Exception {
         L2Advertisement prefersB =
                 advertisement(List.of(), List.of(), List.of(new L2Advertisement.PreferredNodes(100, named("b"))));
         nodes.put("b", new NodeFacts("b", Map.of("name", "b", NodeView.EXCLUDE_LABEL, ""), true));
         assertEquals(Set.of("a", "c"), of(NO_LABELS, prefersB));
         speaking = Set.of("b");
-        assertEquals(Set.of("b"), of(NO_LABELS, prefersB), "the speakers may have been told to ignore that label");
+        assertEquals(Set.of("b"), of(NO_LABELS, prefersB), "the speakers may be configured to ignore that label");
     }
 
     @Test
@@ -70,7 +70,7 @@ class CandidatesTest {
     }
 
     @Test
-    void onlyThoseForTheServiceCount() throws Exception {
+    void onlyAdvertisementsThatSelectTheServiceApply() throws Exception {
         L2Advertisement forShop = advertisement(List.of(named("a")), List.of(label("app", "shop")), List.of());
         L2Advertisement forAll = advertisement(List.of(named("b")), List.of(), List.of());
         assertEquals(Set.of("a", "b"), of(Map.of("app", "shop"), forShop, forAll));

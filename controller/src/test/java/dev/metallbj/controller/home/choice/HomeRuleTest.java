@@ -14,52 +14,56 @@ import org.junit.jupiter.api.Test;
 
 class HomeRuleTest {
     private static final Optional<String> NONE = Optional.empty();
-    private static final Optional<String> NOBODY = Optional.empty();
+    private static final Optional<String> NO_ANNOUNCER = Optional.empty();
     private static final Optional<String> A = Optional.of("a");
     private static final Optional<String> B = Optional.of("b");
-    private static final Verdict AS_IT_IS = new Verdict.AsItIs();
+    private static final Verdict UNCHANGED = new Verdict.AsItIs();
 
     @Test
-    void aNewAddressGoesWhereFewestAreOrOthersHaveIt() {
-        assertEquals(new Verdict.Fewest(NOBODY), verdict(true, NONE, Request.NOTHING, NONE, NOBODY));
-        assertEquals(new Verdict.Fewest(Optional.of("a")), verdict(true, A, Request.NOTHING, NONE, NOBODY));
+    void aNewIpGoesToTheLeastLoadedNodeUnlessItIsShared() {
+        assertEquals(new Verdict.Fewest(NO_ANNOUNCER), verdict(true, NONE, Request.NOTHING, NONE, NO_ANNOUNCER));
+        assertEquals(new Verdict.Fewest(Optional.of("a")), verdict(true, A, Request.NOTHING, NONE, NO_ANNOUNCER));
         assertEquals(new Verdict.Node("b"), verdict(true, A, Request.NOTHING, B, Optional.of("c")));
-        assertEquals(new Verdict.Node("b"), verdict(true, NONE, Request.ANY_NODE, B, NOBODY));
-        assertEquals(new Verdict.Node("a"), verdict(true, A, Request.THIS_NODE, B, NOBODY));
+        assertEquals(new Verdict.Node("b"), verdict(true, NONE, Request.ANY_NODE, B, NO_ANNOUNCER));
+        assertEquals(new Verdict.Node("a"), verdict(true, A, Request.THIS_NODE, B, NO_ANNOUNCER));
     }
 
     @Test
     void anAddressThatIsKeptStaysAtHome() {
-        assertEquals(AS_IT_IS, verdict(false, A, Request.NOTHING, NONE, NOBODY));
-        assertEquals(new Verdict.Node("a"), verdict(false, A, Request.NOTHING, A, NOBODY));
-        assertEquals(AS_IT_IS, verdict(false, NONE, Request.NOTHING, NONE, NOBODY), "its announcer will say so");
+        assertEquals(UNCHANGED, verdict(false, A, Request.NOTHING, NONE, NO_ANNOUNCER));
+        assertEquals(new Verdict.Node("a"), verdict(false, A, Request.NOTHING, A, NO_ANNOUNCER));
+        assertEquals(
+                UNCHANGED,
+                verdict(false, NONE, Request.NOTHING, NONE, NO_ANNOUNCER),
+                "it waits for its announcer's report");
     }
 
     @Test
     void theLastDecisionCounts() {
-        assertEquals(new Verdict.Node("b"), verdict(false, A, Request.NOTHING, B, NOBODY));
-        assertEquals(new Verdict.Node("a"), verdict(false, NONE, Request.NOTHING, A, NOBODY));
-        Facts same = new Facts(false, A, Request.NOTHING, A, NOBODY);
+        assertEquals(new Verdict.Node("b"), verdict(false, A, Request.NOTHING, B, NO_ANNOUNCER));
+        assertEquals(new Verdict.Node("a"), verdict(false, NONE, Request.NOTHING, A, NO_ANNOUNCER));
+        Facts same = new Facts(false, A, Request.NOTHING, A, NO_ANNOUNCER);
         assertTrue(same.isWritten("a"));
         assertFalse(same.isWritten("b"));
-        assertFalse(new Facts(true, A, Request.NOTHING, A, NOBODY).isWritten("a"), "a new address, a new revision");
+        assertFalse(
+                new Facts(true, A, Request.NOTHING, A, NO_ANNOUNCER).isWritten("a"), "a new address, a new revision");
     }
 
     @Test
-    void whoAnnouncesItBecomesTheHome() {
+    void theAnnouncerBecomesTheHomeNode() {
         assertEquals(new Verdict.Node("c"), verdict(false, A, Request.NOTHING, B, Optional.of("c")));
         assertEquals(new Verdict.Node("c"), verdict(false, NONE, Request.NOTHING, NONE, Optional.of("c")));
     }
 
     @Test
-    void theUserGoesFirst() {
+    void aUserRequestTakesPrecedence() {
         assertEquals(new Verdict.Node("a"), verdict(false, A, Request.THIS_NODE, B, Optional.of("c")));
         assertEquals(new Verdict.Fewest(Optional.of("c")), verdict(false, NONE, Request.ANY_NODE, B, Optional.of("c")));
-        assertEquals(new Verdict.Fewest(Optional.of("b")), verdict(false, NONE, Request.ANY_NODE, B, NOBODY));
+        assertEquals(new Verdict.Fewest(Optional.of("b")), verdict(false, NONE, Request.ANY_NODE, B, NO_ANNOUNCER));
     }
 
     @Test
-    void whoAsksAgainAndAgainIsAnsweredThreeTimesAMinute() {
+    void theSameValueIsCorrectedThreeTimesAMinute() {
         CorrectionRateLimiter requests = new CorrectionRateLimiter();
         ServiceKey web = new ServiceKey("shop", "web");
         for (int i = 0; i < CorrectionRateLimiter.ANSWERS; i++) {

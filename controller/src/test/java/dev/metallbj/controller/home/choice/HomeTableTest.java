@@ -30,12 +30,12 @@ class HomeTableTest {
     private final HomeTable table = new HomeTable();
 
     /**
-     * The table of docs/reference/performance.md: the largest share of one node with homes, and when the hash of the
-     * election decides alone. The addresses of a node that fails go by the hash in both cases; with homes they stay
+     * Checks the table in docs/reference/performance.md: the most IPs on one node, with home nodes and with the
+     * election hash alone. In both cases, the hash distributes the IPs of a failed node; with home nodes they stay
      * there.
      */
     @Test
-    void addressesAreSpreadAsEvenlyAsCanBe() throws Exception {
+    void ipsAreSpreadEvenly() throws Exception {
         String page = Files.readString(Path.of("../docs/reference/performance.md"));
         for (int count : new int[] {3, 10, 100}) {
             List<String> nodes = nodes(count);
@@ -44,17 +44,17 @@ class HomeTableTest {
             List<String> homes = new ArrayList<>();
             List<String> newHomes = new ArrayList<>();
             List<String> hashed = new ArrayList<>();
-            List<String> hashedAnew = new ArrayList<>();
+            List<String> rehashed = new ArrayList<>();
             for (int i = 0; i < ADDRESSES; i++) {
                 IpAddress address = IpAddress.ofV4(0xC0000200 + i);
                 homes.add(give(given, nodes, address));
                 hashed.add(first(nodes, address));
-                hashedAnew.add(first(left, address));
-                newHomes.add(left.contains(homes.getLast()) ? homes.getLast() : hashedAnew.getLast());
+                rehashed.add(first(left, address));
+                newHomes.add(left.contains(homes.getLast()) ? homes.getLast() : rehashed.getLast());
             }
             assertEquals(Math.ceilDiv(ADDRESSES, count), largest(homes));
             String row = "| %1$d | %2$d / %3$d | %4$d / %5$d | %4$d / %3$d |"
-                    .formatted(count, largest(homes), largest(hashed), largest(newHomes), largest(hashedAnew));
+                    .formatted(count, largest(homes), largest(hashed), largest(newHomes), largest(rehashed));
             assertTrue(page.contains(row), "docs/reference/performance.md lacks " + row);
         }
     }
@@ -77,7 +77,7 @@ class HomeTableTest {
     }
 
     @Test
-    void whereItIsCountsAmongEqualsOnly() {
+    void theCurrentNodeOnlyBreaksTies() {
         table.put(List.of(WEB), "a");
         assertEquals(Optional.of("a"), table.fewest(List.of("a", "b", "c"), List.of(WEB), Optional.of("a")));
 
@@ -86,9 +86,9 @@ class HomeTableTest {
         assertEquals(Optional.empty(), table.fewest(List.of(), List.of(WEB), Optional.of("a")));
     }
 
-    /** One command that asks for another home of each, one after the other. */
+    /** Simulates one command that requests rebalancing for every Service in turn. */
     @Test
-    void aSpreadMovesNoMoreThanItHasTo() {
+    void rebalancingMovesAsFewIpsAsPossible() {
         List<String> nodes = nodes(3);
         List<IpAddress> all = IntStream.range(0, 30)
                 .mapToObj(i -> IpAddress.ofV4(0xC0000200 + i))
@@ -119,7 +119,6 @@ class HomeTableTest {
         assertEquals(Optional.empty(), table.of(List.of(WEB)));
     }
 
-    /** Whatever happens, the counts are those of the homes. */
     @Test
     void countsAreExact() {
         Random random = new Random(SEED);
@@ -153,7 +152,7 @@ class HomeTableTest {
         return IntStream.range(0, count).mapToObj(i -> "node-" + i).toList();
     }
 
-    /** Behaviour 5.5. */
+    /** An independent implementation of the election hash (behaviour 5.5). */
     private static String first(List<String> nodes, IpAddress address) throws Exception {
         MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
         String best = "";

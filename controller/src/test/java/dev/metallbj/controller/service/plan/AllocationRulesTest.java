@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The rules of behaviour 4, one after the other, with the real planner and its waiting Services. */
+/** Checks each rule of behaviour 4 with the real planner. */
 class AllocationRulesTest {
     private static final String SHARE = "metallb.io/allow-shared-ip";
     private static final String POOL = "metallb.io/address-pool";
@@ -39,13 +39,13 @@ class AllocationRulesTest {
         allocator.setPools(List.of(pools), Map.of("d", Map.of("team", "d")));
     }
 
-    /** Plans until nothing is written any more; what the Service has then. */
+    /** Plans and applies the Service, asserts that it needs no further write, and returns its IPs. */
     private List<String> plan(Views.Svc service) {
         Plan plan = planner.plan(service.view());
         waiting.after(service.view(), plan);
         service.carryOut(plan);
         Plan again = planner.plan(service.view());
-        assertEquals(List.of(), again.write().stream().toList(), "a plan that was carried out is over");
+        assertEquals(List.of(), again.write().stream().toList(), "an applied plan needs no further write");
         return service.view().ingress();
     }
 
@@ -72,7 +72,7 @@ class AllocationRulesTest {
         }
     }
 
-    private static Views.Svc asks(String name, String key, String value) {
+    private static Views.Svc annotated(String name, String key, String value) {
         return svc(name).annotated(Map.of(key, value));
     }
 
@@ -93,19 +93,23 @@ class AllocationRulesTest {
             String address = plan(svc("s" + i).labelled(Map.of("app", "web"))).getFirst();
             order.append(address.charAt(address.length() - 1));
         }
-        // h names the namespace; f, g by name; e; then without a priority the reverse: c, b by name backwards, the
-        // namespace's last; a is not pinned.
+        // At priority 10, h comes first because it names the namespace, and then f and g by name. Next is e. Without a
+        // priority, c and b come in reverse name order before d, which names the namespace. Pool a has no
+        // serviceAllocation and is last.
         assertEquals("75642130", order.toString());
     }
 
     @Test
     void selectorsThatMatchNoNamespaceCloseThePoolToAutomaticAllocationOnly() {
         pools(
-                pinned("nobody", new ServiceAllocation(1, Set.of(), List.of(label("none")), List.of()), "192.0.2.0/30"),
+                pinned(
+                        "unmatched",
+                        new ServiceAllocation(1, Set.of(), List.of(label("none")), List.of()),
+                        "192.0.2.0/30"),
                 pool("plain", "198.51.100.0/30"));
         assertEquals(List.of("198.51.100.0"), plan(svc("a")));
-        assertEquals(List.of("192.0.2.0"), plan(asks("b", POOL, "nobody")));
-        assertEquals(List.of("192.0.2.3"), plan(asks("c", ADDRESSES, "192.0.2.3")));
+        assertEquals(List.of("192.0.2.0"), plan(annotated("b", POOL, "unmatched")));
+        assertEquals(List.of("192.0.2.3"), plan(annotated("c", ADDRESSES, "192.0.2.3")));
     }
 
     @Test
@@ -113,49 +117,53 @@ class AllocationRulesTest {
         pools(pool("p", "192.0.2.0-192.0.2.3"));
         Views.Svc first = svc("first");
         plan(first);
-        assertEquals(List.of("192.0.2.1"), plan(asks("a", SHARE, "k").ports(HTTP)));
-        assertEquals(List.of("192.0.2.1"), plan(asks("b", SHARE, "k").ports(HTTPS)), "shared before free");
+        assertEquals(List.of("192.0.2.1"), plan(annotated("a", SHARE, "k").ports(HTTP)));
+        assertEquals(List.of("192.0.2.1"), plan(annotated("b", SHARE, "k").ports(HTTPS)), "shared before free");
         planner.forget(first.key());
         assertEquals(
                 List.of("192.0.2.0"),
-                plan(asks("c", SHARE, "k").ports(new ServicePort("UDP", 80))),
+                plan(annotated("c", SHARE, "k").ports(new ServicePort("UDP", 80))),
                 "free before shared, when it is lower");
     }
 
     @Test
-    void whoSharesNeedsTheSameKeyOtherPortsAndTheSamePolicy() {
+    void sharingNeedsTheSameKeyAndPolicyAndDifferentPorts() {
         pools(pool("p", "192.0.2.0-192.0.2.9"));
-        assertEquals(List.of("192.0.2.0"), plan(asks("cluster", SHARE, "k").ports(HTTP)));
+        assertEquals(List.of("192.0.2.0"), plan(annotated("cluster", SHARE, "k").ports(HTTP)));
         assertEquals(
                 List.of("192.0.2.0"),
-                plan(asks("local-without-selector", SHARE, "k").ports(HTTPS).local("")),
+                plan(annotated("local-without-selector", SHARE, "k")
+                        .ports(HTTPS)
+                        .local("")),
                 "counts as Cluster");
         assertEquals(
                 List.of("192.0.2.1"),
-                plan(asks("local", SHARE, "k").ports(HTTPS).local("app=a")));
+                plan(annotated("local", SHARE, "k").ports(HTTPS).local("app=a")));
         assertEquals(
                 List.of("192.0.2.1"),
-                plan(asks("same-selector", SHARE, "k").ports(HTTP).local("app=a")));
+                plan(annotated("same-selector", SHARE, "k").ports(HTTP).local("app=a")));
         assertEquals(
                 List.of("192.0.2.2"),
-                plan(asks("other-selector", SHARE, "k").ports(HTTP).local("app=b")));
-        assertEquals(List.of("192.0.2.3"), plan(asks("other-key", SHARE, "K").ports(HTTPS)));
+                plan(annotated("other-selector", SHARE, "k").ports(HTTP).local("app=b")));
+        assertEquals(
+                List.of("192.0.2.3"), plan(annotated("other-key", SHARE, "K").ports(HTTPS)));
         assertEquals(List.of("192.0.2.4"), plan(svc("no-key").ports(HTTPS)));
         assertEquals(
                 List.of("192.0.2.0"),
-                plan(asks("same-port-other-protocol", SHARE, "k").ports(new ServicePort("UDP", 80))));
+                plan(annotated("same-port-other-protocol", SHARE, "k").ports(new ServicePort("UDP", 80))));
     }
 
     @Test
-    void aChangedKeyPolicyOrPortWakesWhoeverWaitsForTheAddress() {
+    void aChangedKeyPolicyOrPortWakesServicesThatWaitForTheIp() {
         pools(pool("p", "192.0.2.0/32"));
-        Views.Svc holder = asks("holder", SHARE, "k").ports(HTTP);
+        Views.Svc holder = annotated("holder", SHARE, "k").ports(HTTP);
         plan(holder);
         Views.Svc asking = svc("asking")
                 .annotated(Map.of(SHARE, "other", ADDRESSES, "192.0.2.0"))
                 .ports(HTTPS);
-        Views.Svc local =
-                asks("local", SHARE, "other").ports(new ServicePort("TCP", 25)).local("app=a");
+        Views.Svc local = annotated("local", SHARE, "other")
+                .ports(new ServicePort("TCP", 25))
+                .local("app=a");
         assertEquals(List.of(), plan(asking));
         assertEquals(List.of(), plan(local));
 
@@ -172,7 +180,7 @@ class AllocationRulesTest {
     void theMissingFamilyIsAddedToTheEndWhenThePoolHasIt() {
         pools(pool("p", "2001:db8::/120"), pool("q", "192.0.2.0/30"));
         Views.Svc web = svc("web").preferDual();
-        // The primary family first: q, although p comes before it.
+        // The primary family wins, so q is chosen although p sorts first.
         assertEquals(List.of("192.0.2.0"), plan(web));
         assertEquals("SecondFamilyMissing", web.condition().orElseThrow().reason());
         Views.Svc six = svc("six").preferDualIpv6First();
@@ -189,22 +197,21 @@ class AllocationRulesTest {
     }
 
     @Test
-    void aPoolWithBothFamiliesGoesBeforePriorityForWhoPrefersBoth() {
+    void preferDualStackRanksBothFamiliesAbovePriority() {
         Pool first = pinned("first", priority(10), "192.0.2.0/30");
         Pool second = pinned("second", priority(20), "192.0.2.4/31", "2001:db8::4/127");
         Pool third = pinned("third", priority(30), "192.0.2.8/30", "2001:db8::8/125");
         Pool plain = pool("plain", "198.51.100.0/30", "2001:db8:1::/126");
         pools(plain, first);
         Views.Svc early = svc("early").preferDual();
-        assertEquals(
-                List.of("192.0.2.0"), plan(early), "one family of a pool that is meant for it, not two of another");
+        assertEquals(List.of("192.0.2.0"), plan(early), "a matching serviceAllocation ranks above both families");
 
         pools(plain, first, second, third);
-        assertEquals(List.of("192.0.2.0"), plan(early), "what it has is not given up");
+        assertEquals(List.of("192.0.2.0"), plan(early), "it keeps its IP");
         assertEquals(List.of("192.0.2.4", "2001:db8::4"), plan(svc("both").preferDual()), "in the order of priority");
         assertEquals(List.of("192.0.2.5", "2001:db8::5"), plan(svc("both-too").preferDualIpv6First()));
         assertEquals(List.of("192.0.2.8", "2001:db8::8"), plan(svc("next").preferDual()), "the second is full");
-        assertEquals(List.of("192.0.2.1"), plan(svc("single")), "who wants one family goes by priority");
+        assertEquals(List.of("192.0.2.1"), plan(svc("single")), "a single-stack Service follows the priority");
 
         pools(plain, first, pinned("six", priority(5), "2001:db8::4/127"));
         assertEquals(List.of("2001:db8::4"), plan(svc("one-family").preferDual()), "none has both: by priority");
@@ -214,7 +221,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void requestedAddressesAreWrittenInTheOrderOfTheirTexts() {
+    void requestedIpsAreWrittenInStringOrder() {
         pools(pool("p", "198.51.100.0/30", "2001:db8::/120"));
         assertEquals(
                 List.of("198.51.100.2", "2001:db8::2"),
@@ -226,7 +233,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void aRequestThatCannotBeMetCostsTheOldAddressOneThatCannotBeReadDoesNot() {
+    void anUnsatisfiableRequestReleasesTheIpButAMalformedOneDoesNot() {
         pools(pool("p", "192.0.2.0/30"));
         plan(svc("other"));
         Views.Svc web = svc("web");
@@ -245,15 +252,18 @@ class AllocationRulesTest {
 
         web.annotated(Map.of(ADDRESSES, "192.0.2.1", ServiceAnnotations.ALLOCATED_FROM, "p"))
                 .requests("192.0.2.1");
-        assertEquals(List.of("LoadBalancerFailed"), reasons(planner.plan(web.view())), "asked twice, though the same");
+        assertEquals(
+                List.of("LoadBalancerFailed"),
+                reasons(planner.plan(web.view())),
+                "both fields are set, even though they are equal");
         assertEquals(List.of("192.0.2.1"), plan(web));
 
         web.requests("").annotated(Map.of(ADDRESSES, "192.0.2.0", ServiceAnnotations.ALLOCATED_FROM, "p"));
         assertEquals(List.of("AllocationFailed"), reasons(planner.plan(web.view())));
-        assertEquals(List.of(), plan(web), "somebody else has it");
+        assertEquals(List.of(), plan(web), "another Service has the IP");
         assertEquals(List.of("192.0.2.1"), plan(svc("next")), "so the old one is free");
 
-        Views.Svc late = asks("late", POOL, "p");
+        Views.Svc late = annotated("late", POOL, "p");
         assertEquals(List.of("192.0.2.2"), plan(late));
         late.annotated(Map.of(POOL, "gone", ServiceAnnotations.ALLOCATED_FROM, "p"));
         assertEquals(List.of(), plan(late), "another pool was asked for, and there is none");
@@ -288,7 +298,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void whoIsNoLoadBalancerAnyMoreFreesItsAddressForTheOldestThatWaits() {
+    void aTypeChangeReleasesTheIpToTheOldestPendingService() {
         pools(pool("p", "192.0.2.0/32"));
         Views.Svc holder = svc("holder");
         plan(holder);
@@ -302,12 +312,12 @@ class AllocationRulesTest {
         }
         assertEquals(inOrder.stream().map(Views.Svc::key).toList(), waiting.all());
         assertEquals(List.of(inOrder.getFirst().key()), change(holder.type("ClusterIP")));
-        assertEquals(List.of(), holder.condition().stream().toList(), "nothing of ours is left");
+        assertEquals(List.of(), holder.condition().stream().toList(), "the condition is removed");
         assertEquals(List.of("192.0.2.0"), plan(inOrder.getFirst()));
     }
 
     @Test
-    void contradictionsAreSaidAndTouchNothing() {
+    void contradictoryRequestsAreReportedAndAssignNothing() {
         pools(pool("p", "192.0.2.0/30", "2001:db8::/120"));
         Views.Svc web = svc("web").requireDual().clusterIps("198.18.0.1");
         Plan plan = planner.plan(web.view());

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every step of controller.json: statuses, annotations, events, writes and counters, but for what behaviour 12 excepts.
+ * Compares the statuses, annotations, Events, writes and counters of every step of {@code controller.json}, except for
+ * the differences in behaviour 12.
  */
 class ControllerVectorsTest {
     private static final SkippedRules SKIPPED = new SkippedRules("controller.json");
@@ -39,14 +40,15 @@ class ControllerVectorsTest {
     private static final String EXHAUSTED = "no available IPs";
     private static final String NIL = "<nil> in a message: must say no available IPs, or name the text in the status";
     private static final String NOT_CONCERNED =
-            "a waiting Service is not looked at when nothing that it waits for changed";
-    private static final String TOLD_LATER = "AdditionalAssignFailed in the pass that assigns, not in the next one";
-    private static final String TEXT_WITHOUT_POOL = "no available IPs without the pool: words up to there compared";
-    private static final String GOES_ON = "the message names pools and reasons: begins with the words of the original";
-    private static final String NO_POOLS = "no pool at all: the original says nothing, here an event says so";
+            "a waiting Service is not reconciled when nothing that it waits for changed";
+    private static final String REPORTED_LATER = "AdditionalAssignFailed in the pass that assigns, not in the next one";
+    private static final String TEXT_WITHOUT_POOL = "no available IPs without the pool: only the prefix is compared";
+    private static final String LONGER_MESSAGE =
+            "the message names pools and reasons: it must start with MetalLB's message";
+    private static final String NO_POOLS = "no pool at all: MetalLB emits no Event, but this controller does";
     private static final String UNKNOWN = "an annotation that does not exist is called unknown, not deprecated";
     private static final String KEPT =
-            "a Service keeps or gets back an address that it had, which the original takes away though it is free and allowed: rest of the step";
+            "a Service keeps or gets back an address that it had, which MetalLB takes away though it is free and allowed: rest of the step";
     private static final String REPEATED = "events repeated at every pass";
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
@@ -90,8 +92,8 @@ class ControllerVectorsTest {
                 if (cluster.keepsMoreThan(expect.get("services"))) {
                     SKIPPED.count(KEPT);
                     cluster.goOnWith(expect.get("services"));
-                    theirs.tell(expect.get("events"));
-                    ours.tell(expect.get("events"));
+                    theirs.markEmitted(expect.get("events"));
+                    ours.markEmitted(expect.get("events"));
                     continue;
                 }
                 compareServices(where, expect.get("services"));
@@ -121,7 +123,7 @@ class ControllerVectorsTest {
             assertEquals(expected, actual, where);
         }
 
-        /** Which the original does not write. */
+        /** Removes the history annotation, which MetalLB does not write. */
         private static Map<String, String> withoutHistory(Map<String, String> annotations) {
             Map<String, String> theirs = new TreeMap<>(annotations);
             theirs.remove(Service.ADDRESS_HISTORY);
@@ -145,7 +147,7 @@ class ControllerVectorsTest {
             }
         }
 
-        // The original takes two writes where one will do: the last one of each Service counts.
+        // MetalLB may use two writes instead of one, so only the last write to each Service counts.
         private Set<String> compareWrites(String where, JsonNode writes) {
             Map<String, List<String>> expected = new TreeMap<>();
             writes.forEach(
@@ -176,89 +178,88 @@ class ControllerVectorsTest {
                     }));
             withoutText(expected, actual);
             withoutNoPools(expected, actual);
-            withoutWhatTheOriginalDoesNotSay(expected, actual);
+            removeAddedDetails(expected, actual);
             Set<String> fromTheirs = theirs.fresh(expected, written);
             Set<String> fromOurs = ours.fresh(actual, written);
-            fromOurs.removeIf(event -> isToldLater(event, fromTheirs, written));
-            fromTheirs.removeIf(event -> isOfNobodyConcerned(event, fromOurs, subject));
+            fromOurs.removeIf(event -> isReportedLater(event, fromTheirs, written));
+            fromTheirs.removeIf(event -> isForUnaffectedService(event, fromOurs, subject));
             assertEquals(fromTheirs, fromOurs, where);
         }
 
-        // The original looks at every waiting Service after every change, and then may find another reason why nothing
-        // can be done.
-        private boolean isOfNobodyConcerned(String event, Set<String> fromOurs, String subject) {
+        // MetalLB reconciles every pending Service after every change, and may then report another reason.
+        private boolean isForUnaffectedService(String event, Set<String> fromOurs, String subject) {
             String service = event.substring(0, event.indexOf(' '));
-            boolean is = event.contains(" Warning AllocationFailed ")
+            boolean matches = event.contains(" Warning AllocationFailed ")
                     && !service.equals(subject)
                     && fromOurs.stream().noneMatch(own -> own.startsWith(service + " "))
                     && cluster.stored(PlayedCluster.key(service))
                             .map(stored -> stored.ingress().isEmpty())
                             .orElse(false);
-            if (is) {
+            if (matches) {
                 SKIPPED.count(NOT_CONCERNED);
             }
-            return is;
+            return matches;
         }
 
-        // The loop around the original does not reconcile again after a write that came from looking at all Services.
-        private static boolean isToldLater(String event, Set<String> fromTheirs, Set<String> written) {
-            boolean is = event.contains(" AdditionalAssignFailed ")
+        // The recorded MetalLB run does not reconcile again after a write from a pass over all Services.
+        private static boolean isReportedLater(String event, Set<String> fromTheirs, Set<String> written) {
+            boolean matches = event.contains(" AdditionalAssignFailed ")
                     && written.contains(event.substring(0, event.indexOf(' ')))
                     && !fromTheirs.contains(event);
-            if (is) {
-                SKIPPED.count(TOLD_LATER);
+            if (matches) {
+                SKIPPED.count(REPORTED_LATER);
             }
-            return is;
+            return matches;
         }
 
         private boolean isAboutSecondFamilyOfOne(JsonNode event) {
             ServiceKey key = PlayedCluster.key(event.get("service").asText());
-            boolean is = event.get("reason").asText().equals("AdditionalAssignFailed")
+            boolean matches = event.get("reason").asText().equals("AdditionalAssignFailed")
                     && cluster.stored(key)
                             .map(PlayedCluster.Stored::prefersDualWithOneClusterIp)
                             .orElse(false);
-            if (is) {
+            if (matches) {
                 SKIPPED.count(NO_SECOND);
             }
-            return is;
+            return matches;
         }
 
         private static boolean isAboutUnknownAnnotation(JsonNode event) {
             String key = event.get("message").asText().replaceFirst("^Service uses deprecated annotation ", "");
-            boolean is = event.get("reason").asText().equals("deprecatedAnnotation")
+            boolean matches = event.get("reason").asText().equals("deprecatedAnnotation")
                     && !ServiceAnnotations.of(Map.of(key, "")).unknown().isEmpty();
-            if (is) {
+            if (matches) {
                 SKIPPED.count(UNKNOWN);
             }
-            return is;
+            return matches;
         }
 
-        // The original says nothing to a Service that waits because there is no pool at all.
+        // MetalLB emits no Event for a Service that is pending because there is no pool.
         private void withoutNoPools(List<String[]> expected, List<String[]> actual) {
             if (cluster.pools().isEmpty() && expected.stream().noneMatch(event -> event[2].contains(EXHAUSTED))) {
                 actual.removeIf(event -> {
-                    boolean is = event[1].equals("Warning AllocationFailed") && event[2].endsWith(EXHAUSTED);
-                    if (is) {
+                    boolean matches = event[1].equals("Warning AllocationFailed") && event[2].endsWith(EXHAUSTED);
+                    if (matches) {
                         SKIPPED.count(NO_POOLS);
                     }
-                    return is;
+                    return matches;
                 });
             }
         }
 
-        private static void withoutWhatTheOriginalDoesNotSay(List<String[]> expected, List<String[]> actual) {
+        private static void removeAddedDetails(List<String[]> expected, List<String[]> actual) {
             for (String[] own : actual) {
                 for (String[] theirs : expected) {
                     boolean sameSubject = own[0].equals(theirs[0]) && own[1].equals(theirs[1]);
-                    if (sameSubject && !own[2].equals(theirs[2]) && goesOn(own[2], theirs[2])) {
+                    if (sameSubject && !own[2].equals(theirs[2]) && extendsMessage(own[2], theirs[2])) {
                         own[2] = theirs[2];
-                        SKIPPED.count(GOES_ON);
+                        SKIPPED.count(LONGER_MESSAGE);
                     }
                 }
             }
         }
 
-        private static boolean goesOn(String own, String theirs) {
+        private static boolean extendsMessage(String own, String theirs) {
             return own.startsWith(theirs + ": ") || own.startsWith(theirs + ", which is ignored");
         }
 
@@ -290,15 +291,12 @@ class ControllerVectorsTest {
         }
     }
 
-    /**
-     * Leaves only the events that tell something new: those of a Service that was written, or that were not told
-     * before.
-     */
+    /** Filters out repeated Events, except for Services that were written. */
     private static final class Transitions {
         private final Map<String, String> last = new HashMap<>();
 
-        /** They were told. */
-        void tell(JsonNode events) {
+        /** Records these Events as already emitted. */
+        void markEmitted(JsonNode events) {
             for (JsonNode event : events) {
                 last.put(
                         event.get("service").asText() + " " + event.get("type").asText() + " "

@@ -22,9 +22,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of edits of pools, Services, families and sharing, with restarts of the controller and time that
- * passes: no address changes that could have stayed, and none is given twice. The seeds are fixed: a failure names its
- * own.
+ * Runs seeded random histories of pool and Service edits, restarts and elapsed time. No IP may change if it could have
+ * stayed, and none may be assigned twice.
  */
 class KeptAddressesHistoryTest {
     private static final int HISTORIES = 150;
@@ -39,7 +38,7 @@ class KeptAddressesHistoryTest {
             new History(seed).run();
         }
         System.out.println("addresses that stayed through a step: " + kept + ", that could not: " + moved);
-        assertTrue(moved > HISTORIES, "nothing was ever taken: " + moved);
+        assertTrue(moved > HISTORIES, "too few IPs had to move:" + moved);
     }
 
     private final class History {
@@ -61,8 +60,8 @@ class KeptAddressesHistoryTest {
                 String what = change(step);
                 String where = "seed " + seed + " step " + step + " (" + what + ")";
                 for (Views.Svc service : services.values()) {
-                    staysWherePossible(where, service, before);
-                    isAlone(where, service);
+                    assertKeepsIps(where, service, before);
+                    assertNoInvalidSharing(where, service);
                 }
             }
         }
@@ -137,62 +136,62 @@ class KeptAddressesHistoryTest {
             }
         }
 
-        private void staysWherePossible(String where, Views.Svc service, Map<ServiceKey, List<IpAddress>> before) {
+        private void assertKeepsIps(String where, Views.Svc service, Map<ServiceKey, List<IpAddress>> before) {
             ServiceView view = service.view();
             if (!view.isLoadBalancer() || !view.loadBalancerIp().isEmpty()) {
                 return;
             }
-            List<IpAddress> could = new ArrayList<>();
+            List<IpAddress> keepable = new ArrayList<>();
             for (IpAddress address : before.getOrDefault(service.key(), List.of())) {
                 boolean wanted = view.clusterIps().size() == 2 || address.isV4();
                 if (wanted && poolOf(address).isPresent() && !isTaken(address, view, before)) {
-                    could.add(address);
+                    keepable.add(address);
                 }
             }
             List<IpAddress> now = addresses(service);
             String message = where + ": " + service.key() + " had " + before.get(service.key()) + ", could keep "
-                    + could + ", has " + now + " of " + cluster.inForce();
-            if (could.isEmpty()) {
+                    + keepable + ", has " + now + " of " + cluster.inForce();
+            if (keepable.isEmpty()) {
                 moved += before.getOrDefault(service.key(), List.of()).isEmpty() ? 0 : 1;
                 return;
             }
-            boolean inOnePool = could.stream().map(this::poolOf).distinct().count() == 1;
-            // Who needs two goes where there are two, rather than to stay with one.
-            // The same holds for a Service that prefers two and has lost one.
+            boolean inOnePool = keepable.stream().map(this::poolOf).distinct().count() == 1;
+            // A Service that requires two IPs moves to a pool that has both. So does one that prefers two and has lost
+            // one.
             boolean hadTwo = before.getOrDefault(service.key(), List.of()).size() == 2;
             boolean another = (hadTwo || view.ipFamilyPolicy().equals("RequireDualStack"))
-                    && (could.size() == 1 || !inOnePool)
+                    && (keepable.size() == 1 || !inOnePool)
                     && now.size() == 2;
             if (inOnePool && !another) {
-                assertTrue(now.containsAll(could), message);
+                assertTrue(now.containsAll(keepable), message);
             } else {
-                assertTrue(another || !Collections.disjoint(now, could), message);
+                assertTrue(another || !Collections.disjoint(now, keepable), message);
             }
             kept++;
         }
 
-        /** By somebody who had it too, and with whom the Service cannot share it now. */
+        /** Returns whether another Service kept the IP and can no longer share it with this one. */
         private boolean isTaken(IpAddress address, ServiceView view, Map<ServiceKey, List<IpAddress>> before) {
             return services.values().stream()
                     .filter(other -> !other.key().equals(view.key()))
                     .filter(other -> addresses(other).contains(address))
                     .filter(other -> before.getOrDefault(other.key(), List.of()).contains(address))
-                    .anyMatch(other -> !goTogether(view, other.view()));
+                    .anyMatch(other -> !canShare(view, other.view()));
         }
 
-        private void isAlone(String where, Views.Svc service) {
+        private void assertNoInvalidSharing(String where, Views.Svc service) {
             for (Views.Svc other : services.values()) {
                 boolean apart = other == service
                         || Collections.disjoint(addresses(service), addresses(other))
                         || cluster.isInLimbo(service.key())
                         || cluster.isInLimbo(other.key());
                 assertTrue(
-                        apart || goTogether(service.view(), other.view()),
+                        apart || canShare(service.view(), other.view()),
                         () -> where + ": " + service.key() + " and " + other.key() + " have " + addresses(service));
             }
         }
 
-        private static boolean goTogether(ServiceView one, ServiceView other) {
+        private static boolean canShare(ServiceView one, ServiceView other) {
             Applicant a = one.applicant();
             Applicant b = other.applicant();
             List<ServicePort> common = new ArrayList<>(a.ports());

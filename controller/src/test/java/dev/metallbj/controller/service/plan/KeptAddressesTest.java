@@ -17,17 +17,17 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When the address of a Service changes, and when not (behaviour 4.2). */
+/** Checks when the IPs of a Service change and when they stay (behaviour 4.2). */
 class KeptAddressesTest {
     private static final Pool HOME = pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
-    private static final Duration MOMENT = Duration.ofSeconds(20);
+    private static final Duration WITHIN_GRACE_PERIOD = Duration.ofSeconds(20);
     private static final String SHARE = "metallb.io/allow-shared-ip";
 
     private final PlannedCluster cluster = new PlannedCluster();
     private final Views.Svc first = svc("first").created(1).requireDual();
     private final Views.Svc web = svc("web").created(2);
 
-    /** A lower address is free, so that whatever is dealt out anew shows. */
+    /** Assigns IPs and leaves lower ones free, so that a reallocation would be visible. */
     private void serve(Views.Svc service, String... expected) {
         cluster.apply(first);
         assertEquals(List.of(expected), cluster.apply(service));
@@ -46,7 +46,7 @@ class KeptAddressesTest {
     }
 
     @Test
-    void onlyTheFamilyWhoseRangeChangesIsGivenAnew() {
+    void onlyTheFamilyWhoseRangeChangesIsReassigned() {
         for (Views.Svc service : List.of(web.requireDual(), svc("prefers").preferDual())) {
             serve(service, "192.0.2.11", "2001:db8::a1");
             cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
@@ -76,13 +76,13 @@ class KeptAddressesTest {
     }
 
     @Test
-    void whoNeedsTwoKeepsOneWhenNobodyHasBoth() {
+    void requireDualStackKeepsOneIpIfNoPoolHasBoth() {
         cluster.pools(pool("home", "192.0.2.10-192.0.2.20"));
         cluster.apply(svc("lower"));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web.requireDual()));
         assertEquals("SecondFamilyMissing", web.condition().orElseThrow().reason());
-        assertEquals(List.of(), cluster.apply(svc("new").requireDual()), "nothing is given by halves");
+        assertEquals(List.of(), cluster.apply(svc("new").requireDual()), "a new Service gets both IPs or none");
         pools();
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), ips());
     }
@@ -95,7 +95,7 @@ class KeptAddressesTest {
     }
 
     @Test
-    void ofWhatIsAskedForTheRestStays() {
+    void aRequestedIpStaysIfTheOtherBecomesInvalid() {
         web.requireDual().annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.17,2001:db8::a7"));
         serve(web, "192.0.2.17", "2001:db8::a7");
         cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
@@ -105,42 +105,42 @@ class KeptAddressesTest {
     }
 
     @Test
-    void aPoolThatIsGoneForAMomentIsNoChange() {
+    void aBrieflyMissingPoolChangesNoIp() {
         Pool spare = pool("spare", "198.51.100.0/28");
         cluster.pools(HOME, spare);
         serve(web, "192.0.2.11");
         for (Pool again : List.of(HOME, pool("renamed", "192.0.2.0/24"))) {
             cluster.pools(spare);
-            cluster.pass(MOMENT);
+            cluster.pass(WITHIN_GRACE_PERIOD);
             assertEquals(List.of("192.0.2.11"), ips());
             cluster.restart();
-            cluster.pass(MOMENT);
-            assertEquals(0, cluster.takeWrites(), "the restart begins the moment anew");
+            cluster.pass(WITHIN_GRACE_PERIOD);
+            assertEquals(0, cluster.takeWrites(), "a restart starts a new grace period");
             cluster.pools(spare, again);
-            cluster.pass(MOMENT.multipliedBy(2));
+            cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
             assertEquals(List.of("192.0.2.11"), ips());
         }
         assertEquals("renamed", web.view().annotations().allocatedFrom().orElseThrow());
         assertEquals(1, cluster.takeWrites(), "the new name");
         cluster.pools(spare);
-        cluster.pass(MOMENT.multipliedBy(2));
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("198.51.100.0"), ips());
         cluster.pools(spare, HOME);
-        assertEquals(List.of("198.51.100.0"), ips(), "what it has it keeps");
+        assertEquals(List.of("198.51.100.0"), ips(), "it keeps its new IP");
     }
 
     @Test
-    void withoutAnyPoolAMomentIsNoChangeEither() {
+    void theGracePeriodAlsoAppliesWithoutAnyPool() {
         serve(web, "192.0.2.11");
         cluster.pools();
         assertEquals(List.of("192.0.2.11"), ips());
-        cluster.pass(MOMENT.multipliedBy(2));
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of(), ips());
         assertEquals("NoPools", web.condition().orElseThrow().reason());
     }
 
     @Test
-    void whoAsksForSomethingElseMeanwhileGetsItAtOnce() {
+    void aNewRequestEndsTheGracePeriod() {
         Pool spare = pool("spare", "198.51.100.0/28");
         cluster.pools(HOME, spare);
         serve(web, "192.0.2.11");
@@ -149,7 +149,7 @@ class KeptAddressesTest {
     }
 
     @Test
-    void aPoolThatComesBackLateServesThoseFirstWhoHadAnAddressOfIt() {
+    void aRestoredPoolServesItsPreviousServicesFirst() {
         Views.Svc waits = svc("waits").created(0);
         cluster.apply(first);
         cluster.apply(web);
@@ -157,7 +157,7 @@ class KeptAddressesTest {
         assertEquals(List.of("192.0.2.12", "2001:db8::a1"), cluster.apply(third));
         cluster.delete(first);
         cluster.pools();
-        cluster.pass(MOMENT.multipliedBy(2));
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         cluster.apply(waits);
         cluster.restart();
         cluster.pools(pool("half", "192.0.2.10-192.0.2.11"));
@@ -194,22 +194,22 @@ class KeptAddressesTest {
     }
 
     @Test
-    void ofAPoolThatIsSplitByFamilyTheFirstAddressStays() {
+    void theFirstIpStaysWhenAPoolIsSplitByFamily() {
         serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
         cluster.pools();
         cluster.pools(pool("six", "2001:db8::a0/124"));
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips(), "the other half may follow");
         cluster.pools(pool("six", "2001:db8::a0/124"), pool("four", "192.0.2.10-192.0.2.20"));
         assertEquals(List.of("192.0.2.11"), ips());
-        String said = cluster.takeEvents().getLast();
-        assertTrue(said.startsWith("AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "), said);
-        assertTrue(said.endsWith("It previously had [\"2001:db8::a1\"]"), said);
+        String event = cluster.takeEvents().getLast();
+        assertTrue(event.startsWith("AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "), event);
+        assertTrue(event.endsWith("It previously had [\"2001:db8::a1\"]"), event);
         cluster.pools(HOME);
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
     }
 
     @Test
-    void whoSharesAndIsEditedOneAfterTheOtherStaysTogether() {
+    void servicesEditedInSequenceKeepTheirSharedIp() {
         Views.Svc udp = svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
         Views.Svc tcp = svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
         serve(udp, "192.0.2.11");
@@ -217,20 +217,20 @@ class KeptAddressesTest {
         cluster.takeWrites();
 
         assertEquals(List.of("192.0.2.11"), cluster.apply(udp.local("app=dns")));
-        cluster.pass(MOMENT);
+        cluster.pass(WITHIN_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.11"), cluster.apply(tcp.local("app=dns")));
-        cluster.pass(MOMENT);
+        cluster.pass(WITHIN_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.11"), udp.view().ingress());
         assertEquals(0, cluster.takeWrites());
 
         cluster.apply(udp.local("app=other"));
-        cluster.pass(MOMENT.multipliedBy(2));
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("192.0.2.10"), udp.view().ingress(), "the others do not follow");
         assertEquals(List.of("192.0.2.11"), tcp.view().ingress());
     }
 
     @Test
-    void whoIsStillOnASharedAddressGoesBeforeThoseWhoWaitForIt() {
+    void aServiceInItsGracePeriodRanksAbovePendingServices() {
         cluster.pools(pool("one", "192.0.2.10/32"));
         Views.Svc udp = svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
         Views.Svc tcp = svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
@@ -244,10 +244,10 @@ class KeptAddressesTest {
     }
 
     @Test
-    void whatAServiceHadIsAWishAndNoRight() {
+    void aPreviousIpIsPreferredButNotGuaranteed() {
         serve(web, "192.0.2.11");
         cluster.apply(web.type("ClusterIP"));
-        assertEquals(List.of("192.0.2.11"), cluster.apply(web.type("LoadBalancer")), "nobody else has it");
+        assertEquals(List.of("192.0.2.11"), cluster.apply(web.type("LoadBalancer")), "the IP is still free");
         cluster.apply(web.type("ClusterIP"));
         Views.Svc other = svc("other").requests("192.0.2.11");
         cluster.apply(other);
@@ -261,7 +261,7 @@ class KeptAddressesTest {
     }
 
     @Test
-    void oneMadeAnewHasNoPast() {
+    void aRecreatedServiceHasNoHistory() {
         serve(web, "192.0.2.11");
         cluster.delete(web);
         assertEquals(List.of("192.0.2.10"), cluster.apply(svc("web")));
@@ -281,7 +281,7 @@ class KeptAddressesTest {
     }
 
     @Test
-    void whateverTheAnnotationSaysIsHarmless() {
+    void malformedHistoryAnnotationsAreHarmless() {
         for (String text : List.of(
                 ",,, ,",
                 "a".repeat(200_000),
@@ -293,8 +293,8 @@ class KeptAddressesTest {
             assertTrue(odd.history().length() < 100);
             cluster.delete(odd);
         }
-        Views.Svc blanks = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
-        assertEquals(List.of("192.0.2.15"), cluster.apply(blanks));
+        Views.Svc padded = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
+        assertEquals(List.of("192.0.2.15"), cluster.apply(padded));
     }
 
     @Test

@@ -15,12 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Services and pools of a test, planned as the loop does it, with a clock that only the test moves, and controllers
- * that come and go.
- */
+/** Plans Services as the assignment loop does, with a manual clock and simulated controller restarts. */
 final class PlannedCluster {
-    private static final int ENDLESS = 2_000;
+    private static final int MAX_PASSES = 2_000;
 
     private final Map<ServiceKey, Views.Svc> services = new TreeMap<>();
     private final List<ServiceEvent> events = new ArrayList<>();
@@ -44,7 +41,7 @@ final class PlannedCluster {
                 .toList());
     }
 
-    /** A Service came or was edited; returns its addresses. */
+    /** Creates or updates a Service, and returns its IPs. */
     List<String> apply(Views.Svc service) {
         services.put(service.key(), service);
         settle(List.of(service.key()));
@@ -56,7 +53,7 @@ final class PlannedCluster {
         settle(waiting.afterDeletion(planner.forget(service.key())));
     }
 
-    /** Another controller takes over, which knows nothing but what is stored. */
+    /** Simulates a new controller, which knows only the stored state. */
     void restart() {
         allocator = new Allocator();
         planner = new ServicePlanner(allocator, "");
@@ -69,7 +66,6 @@ final class PlannedCluster {
         settle(waiting.overdue(now));
     }
 
-    /** Every Service that is there. */
     Collection<Views.Svc> services() {
         return services.values();
     }
@@ -78,21 +74,20 @@ final class PlannedCluster {
         return pools;
     }
 
-    /** Whether the Service is given time to come back to what it has. */
     boolean isInLimbo(ServiceKey service) {
         return waiting.waiting(service)
                 .filter(Waiting.ForReturn.class::isInstance)
                 .isPresent();
     }
 
-    /** How much has been written since the last call. */
+    /** Returns the number of writes since the last call. */
     int takeWrites() {
         int taken = writes;
         writes = 0;
         return taken;
     }
 
-    /** The messages of the events since the last call, with their reasons. */
+    /** Returns the reason and message of each Event since the last call. */
     List<String> takeEvents() {
         List<String> taken = events.stream()
                 .map(event -> event.reason() + ": " + event.message())
@@ -104,7 +99,7 @@ final class PlannedCluster {
     private void settle(List<ServiceKey> first) {
         Deque<ServiceKey> queue = new ArrayDeque<>(first);
         for (int passes = 0; !queue.isEmpty(); passes++) {
-            if (passes > ENDLESS) {
+            if (passes > MAX_PASSES) {
                 throw new AssertionError("never settles: " + queue);
             }
             Optional<Views.Svc> service = Optional.ofNullable(services.get(queue.remove()));

@@ -22,16 +22,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random histories of a crowded cluster, in which only the Services that {@link WaitingServices} names are planned
- * again. After each step a look at all Services must find nothing to do: whatever could be assigned has been, and
- * statuses say what the allocator says.
+ * Runs random histories with small pools, and replans only the Services that {@link WaitingServices} wakes. After each
+ * step, a full pass must find nothing to assign, and the statuses must match the allocator.
  */
 class PlannerHistoryTest {
     private static final int HISTORIES = 60;
     private static final int STEPS = 150;
 
     @Test
-    void nobodyWaitsForSomethingThatIsFree() {
+    void noServiceWaitsForAFreeIp() {
         int waited = 0;
         for (long seed = 1; seed <= HISTORIES; seed++) {
             waited += new History(seed).run();
@@ -61,7 +60,7 @@ class PlannerHistoryTest {
                     case 1, 2, 3, 4 -> delete();
                     default -> apply(step);
                 }
-                nothingIsLeftToDo(name + " step " + step);
+                assertConverged(name + " step " + step);
                 waited += waiting.all().size();
             }
             return waited;
@@ -78,7 +77,7 @@ class PlannerHistoryTest {
             }
             allocator.setPools(pools, Map.of());
             planner.adopt(services.values().stream().map(Views.Svc::view).toList());
-            settle(everybody());
+            settle(allServices());
         }
 
         private void apply(int second) {
@@ -113,7 +112,7 @@ class PlannerHistoryTest {
             }
         }
 
-        private Deque<ServiceKey> everybody() {
+        private Deque<ServiceKey> allServices() {
             Deque<ServiceKey> keys = new ArrayDeque<>();
             services.values().stream()
                     .map(Views.Svc::view)
@@ -138,11 +137,11 @@ class PlannerHistoryTest {
             }
         }
 
-        private void nothingIsLeftToDo(String where) {
+        private void assertConverged(String where) {
             Map<ServiceKey, List<String>> statuses = new TreeMap<>();
             for (Views.Svc service : services.values()) {
                 Plan plan = planner.plan(service.view());
-                // Words may get old: one more Service may have joined those on the address that this one wants.
+                // A message may be outdated, because another Service may have joined the requested IP.
                 assertTrue(
                         plan.write().isEmpty() || plan.write().get().canWait(service.view()),
                         where + ": left to do: " + plan);

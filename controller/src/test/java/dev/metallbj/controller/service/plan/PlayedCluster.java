@@ -26,11 +26,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Plays API server and reconciler for the steps of controller.json, with the real planner. */
+/** Simulates the API server and the reconciler for the steps of {@code controller.json}, with the real planner. */
 final class PlayedCluster {
-    private static final String PORT_FREED = "a port freed on a shared address wakes nobody: here neither, for once";
+    private static final String PORT_FREED =
+            "a port freed on a shared address wakes no Service in MetalLB: the wake-up is skipped here";
     private static final String CONDITION = "a condition in the status: a write of its own where nothing else changes";
-    private static final int ENDLESS = 1000;
+    private static final int MAX_PASSES = 1000;
 
     /** A Service as stored. */
     static final class Stored {
@@ -116,10 +117,10 @@ final class PlayedCluster {
     }
 
     /**
-     * Whether Services have other addresses than with the original, and that only because some have one that they had
-     * before: those themselves, and whom they are in the way of.
+     * Returns whether the IPs differ from MetalLB's only because some Services kept a previous IP, which can also
+     * displace other Services.
      *
-     * @param theirs the state of every Service there
+     * @param theirs MetalLB's state of every Service
      */
     boolean keepsMoreThan(JsonNode theirs) {
         boolean keeps = false;
@@ -146,7 +147,7 @@ final class PlayedCluster {
         return services.values().stream().anyMatch(stored -> stored.ingress.contains(address));
     }
 
-    /** Puts every Service into the state of the original, as if it had never been in another one. */
+    /** Resets every Service to MetalLB's state. */
     void goOnWith(JsonNode theirs) {
         services.forEach((key, stored) -> {
             JsonNode other = theirs.get(key.toString());
@@ -225,11 +226,11 @@ final class PlayedCluster {
         settle(queue);
     }
 
-    // Plans until nothing is left to do; a written Service is planned again, as the watch would have it.
+    // Plans until nothing is left to do. A written Service is planned again, as after its watch event.
     private void settle(Deque<ServiceKey> queue) {
         int passes = 0;
         while (started && !queue.isEmpty()) {
-            if (passes++ > ENDLESS) {
+            if (passes++ > MAX_PASSES) {
                 throw new AssertionError("never settles");
             }
             ServiceKey key = queue.remove();
@@ -316,7 +317,6 @@ final class PlayedCluster {
                 Views.annotatedState(stored.annotations));
     }
 
-    /** The Service under this name. */
     Optional<Stored> stored(ServiceKey key) {
         return Optional.ofNullable(services.get(key));
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Cases of our own for what the planner promises (behaviour 2 to 4). */
+/** Checks the planner's guarantees (behaviour 2 to 4). */
 class ServicePlannerTest {
     private final Allocator allocator = new Allocator();
     private final ServicePlanner planner = new ServicePlanner(allocator, "");
@@ -30,7 +30,7 @@ class ServicePlannerTest {
         return plan.events().stream().map(ServiceEvent::reason).toList();
     }
 
-    /** Addresses and pool; the conditions have their own test. */
+    /** The IPs and pool of a write. Other tests check the conditions. */
     private record Given(List<String> ips, Optional<String> pool) {}
 
     private static Optional<Given> given(Plan plan) {
@@ -122,7 +122,7 @@ class ServicePlannerTest {
     }
 
     @Test
-    void anOtherSpellingOfTheSameAddressIsNoReasonToWrite() {
+    void anotherSpellingOfTheSameIpCausesNoWrite() {
         pools(pool("p", "2001:db8::/120", "192.0.2.0/28"));
         Views.Svc web = svc("web").preferDual().has("192.0.2.3", "2001:0db8::0003");
         web.annotated(Map.of(ServiceAnnotations.ALLOCATED_FROM, "p"));
@@ -169,7 +169,7 @@ class ServicePlannerTest {
     }
 
     @Test
-    void aRefusalClearsAStatusThatIsNoLongerTrueAndSaysWhy() {
+    void aFailedRequestClearsAnOutdatedStatusAndReportsTheReason() {
         pools(pool("p", "192.0.2.0/32"));
         Views.Svc holder = svc("holder");
         holder.carryOut(planner.plan(holder.view()));
@@ -207,13 +207,13 @@ class ServicePlannerTest {
     }
 
     @Test
-    void theClassDecidesWhoseAServiceIs() {
+    void theClassDeterminesWhetherAServiceIsManaged() {
         ServicePlanner ofClass = new ServicePlanner(allocator, "metallb");
         assertTrue(planner.isOurs(svc("a").view()));
         assertFalse(planner.isOurs(svc("a").lbClass("metallb").view()));
         assertTrue(ofClass.isOurs(svc("a").lbClass("metallb").view()));
         assertFalse(ofClass.isOurs(svc("a").view()));
-        // The API server drops the class together with the type; what we wrote is still there.
+        // The API server drops the class together with the type, but the pool annotation remains.
         Views.Svc former = svc("a").type("ClusterIP").annotated(Map.of(ServiceAnnotations.ALLOCATED_FROM, "p"));
         assertTrue(ofClass.isOurs(former.view()));
         assertFalse(ofClass.isOurs(svc("a").type("ClusterIP").view()));
@@ -241,10 +241,13 @@ class ServicePlannerTest {
         assertEquals(List.of("IPAllocated", "NodeAddress"), reasons(last));
 
         allocator.setNodes(Map.of(IpAddress.parse("192.0.2.1"), "node-c"));
-        assertEquals(Optional.empty(), planner.plan(first.view()).write(), "it was the Service's before");
+        assertEquals(Optional.empty(), planner.plan(first.view()).write(), "the Service had the IP before the node");
         planner.forget(first.key());
         planner.forget(svc("last").key());
-        assertEquals(write("p", "192.0.2.0"), given(planner.plan(first.has().view())), "once had, but a node's now");
+        assertEquals(
+                write("p", "192.0.2.0"),
+                given(planner.plan(first.has().view())),
+                "its previous IP now belongs to a node");
     }
 
     @Test

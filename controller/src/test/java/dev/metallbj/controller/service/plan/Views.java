@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Services and pools for tests, written in few words. */
+/** Builds Services and pools for tests. */
 public final class Views {
     /** A Service that a test changes step by step. */
     public static final class Svc {
@@ -169,7 +169,7 @@ public final class Views {
                     annotatedState(annotations));
         }
 
-        /** What the API server would hold after the plan was carried out. */
+        /** Applies the plan's write to this Service. */
         Svc carryOut(Plan plan) {
             return carryOut(plan, new Allocator());
         }
@@ -193,7 +193,7 @@ public final class Views {
 
     private Views() {}
 
-    /** Puts into the annotations what the controller writes with new addresses. */
+    /** Stores the address history that the controller writes together with new IPs. */
     static void remember(List<String> now, ServiceView before, Allocator allocator, Map<String, String> annotations) {
         String history = AddressHistory.after(now, before, allocator);
         if (history.isEmpty()) {

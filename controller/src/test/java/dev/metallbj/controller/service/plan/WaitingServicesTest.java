@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who is woken by what, with the real planner. */
+/** Checks which changes wake which pending Services, with the real planner. */
 class WaitingServicesTest {
     private final Allocator allocator = new Allocator();
     private final ServicePlanner planner = new ServicePlanner(allocator, "");
@@ -51,7 +51,7 @@ class WaitingServicesTest {
         plan(old);
         assertEquals(Map.of("exhausted", 2), waiting.countByReason());
         assertEquals(List.of(old.key()), delete(holder));
-        assertEquals(List.of(), plan(old), "it took the address, so nobody else need look");
+        assertEquals(List.of(), plan(old), "it took the IP, so no other Service is woken");
         assertEquals(List.of("192.0.2.0"), old.view().ingress());
         assertEquals(List.of(young.key()), delete(old));
     }
@@ -72,7 +72,7 @@ class WaitingServicesTest {
     }
 
     @Test
-    void whoeverWaitsElsewhereSleepsOn() {
+    void servicesThatWaitForAnotherPoolAreNotWoken() {
         pools(pool("p", "192.0.2.0/32"), pool("q", "192.0.2.8/32"));
         Views.Svc inP = svc("in-p").annotated(Map.of("metallb.io/address-pool", "p"));
         Views.Svc inQ = svc("in-q").annotated(Map.of("metallb.io/address-pool", "q"));
@@ -123,7 +123,7 @@ class WaitingServicesTest {
         int services = 10_000;
         long before = usedBytes();
         for (int i = 0; i < services; i++) {
-            Set<String> full = new HashSet<>(); // each plan brings its own
+            Set<String> full = new HashSet<>(); // Each plan has its own set.
             for (int j = 0; j < pools; j++) {
                 full.add("pool-" + j);
             }

@@ -35,16 +35,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What a scrape shows, name, help, type and value, in each stage of metrics-controller.txt. */
+/** Compares the names, help texts, types and values of a scrape with each stage of {@code metrics-controller.txt}. */
 class ControllerMetricsVectorsTest {
 
     private static final SkippedRules SKIPPED = new SkippedRules("metrics-controller.txt");
     private static final String NEVER_SET =
-            "services_allocated_total never set by the original: here it is (line not compared)";
+            "services_allocated_total is set only by this controller (line not compared)";
     private static final String USERS_NAME =
-            "addresses_in_use, a name that users' dashboards have, is ours (line not compared)";
+            "addresses_in_use, an alias for existing dashboards, is not in MetalLB (line not compared)";
 
-    /** As headings list them: {@code a and b (what there is to say)}. */
+    /** Matches the lists in headings, such as {@code a and b (details)}. */
     private static final Pattern LISTED = Pattern.compile("((?:[\\w-]+, )*[\\w-]+ and )?([\\w-]+) \\(([^)]*)\\)");
 
     private final Metrics metrics = new Metrics();
@@ -53,7 +53,7 @@ class ControllerMetricsVectorsTest {
     private final Map<String, Pool> pools = new TreeMap<>();
 
     @Test
-    void everyStageIsScrapedAsFromTheOriginal() throws IOException, InvalidTextException {
+    void everyStageMatchesMetalLb() throws IOException, InvalidTextException {
         String[] stages = VectorFile.text("metrics-controller.txt").split("(?m)^### ", -1);
         assertTrue(stages[0].isEmpty() && stages.length > 1, "stages, and nothing before the first");
         for (String stage : List.of(stages).subList(1, stages.length)) {
@@ -70,7 +70,7 @@ class ControllerMetricsVectorsTest {
         return new AllocatorMetrics(metrics);
     }
 
-    /** What the heading of a stage says was done. */
+    /** Performs the actions that a stage's heading describes. */
     private void perform(String heading) throws InvalidTextException {
         if (heading.startsWith("pools ")) {
             for (MatchResult pool : LISTED.matcher(heading).results().toList()) {
@@ -98,10 +98,7 @@ class ControllerMetricsVectorsTest {
         }
     }
 
-    /**
-     * Services with the same to say about them: from which pool, of which families, and what those that share an
-     * address agree on.
-     */
+    /** Assigns IPs to a list of Services, using the pool, families and sharing key in its details. */
     private void assign(MatchResult listed) {
         List<String> words = List.of(listed.group(3).split("\\W+"));
         String pool = words.stream().filter(pools::containsKey).findFirst().orElseThrow();
@@ -150,15 +147,15 @@ class ControllerMetricsVectorsTest {
                 new SharingKey(sharingKey, ""));
     }
 
-    /** @param said its addresses, and what is not as usual */
-    private static Pool pool(String name, List<String> said) throws InvalidTextException {
+    /** @param details its addresses and non-default settings */
+    private static Pool pool(String name, List<String> details) throws InvalidTextException {
         List<IpRange> ranges = new ArrayList<>();
-        for (String entry : said) {
+        for (String entry : details) {
             if (!entry.equals("avoidBuggyIPs") && !entry.equals("autoAssign false")) {
                 ranges.add(AddressEntry.parse(entry));
             }
         }
-        boolean autoAssign = !said.contains("autoAssign false");
-        return new Pool(name, Map.of(), ranges, autoAssign, said.contains("avoidBuggyIPs"), Optional.empty());
+        boolean autoAssign = !details.contains("autoAssign false");
+        return new Pool(name, Map.of(), ranges, autoAssign, details.contains("avoidBuggyIPs"), Optional.empty());
     }
 }

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Addresses as people write them onto a Service. */
+/** Tests the parsing of requested IPs, including typical typing and pasting mistakes. */
 class RequestedAddressesTest {
     private static final String ANNOTATION = "metallb.io/loadBalancerIPs";
-    private static final String BLANKS = " \t\n\u00a0\u2007\u2009\u202f\u3000\u200b\ufeff";
+    private static final String WHITESPACE = " \t\n\u00a0\u2007\u2009\u202f\u3000\u200b\ufeff";
 
     private static RequestedAddresses list(String text) {
         return RequestedAddresses.of(
@@ -34,23 +34,23 @@ class RequestedAddressesTest {
     }
 
     @Test
-    void blanksOfEveryKindMeanNothing() {
+    void ignoresAllKindsOfWhitespace() {
         Random random = new Random(1123);
         for (int i = 0; i < 5_000; i++) {
-            String one = blanks(random) + "192.0.2.7" + blanks(random);
-            String two = blanks(random) + "2001:db8::7" + blanks(random);
+            String one = randomWhitespace(random) + "192.0.2.7" + randomWhitespace(random);
+            String two = randomWhitespace(random) + "2001:db8::7" + randomWhitespace(random);
             assertEquals(these("192.0.2.7"), single(one));
             assertEquals(these("192.0.2.7"), list(one));
             assertEquals(these("192.0.2.7", "2001:db8::7"), list(one + "," + two));
         }
     }
 
-    private static String blanks(Random random) {
-        StringBuilder blanks = new StringBuilder();
+    private static String randomWhitespace(Random random) {
+        StringBuilder whitespace = new StringBuilder();
         for (int length = random.nextInt(3); length > 0; length--) {
-            blanks.append(BLANKS.charAt(random.nextInt(BLANKS.length())));
+            whitespace.append(WHITESPACE.charAt(random.nextInt(WHITESPACE.length())));
         }
-        return blanks.toString();
+        return whitespace.toString();
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class RequestedAddressesTest {
                 "192.0.\u200b2.7|\"192.0.\u200b2.7\" has U+200B (ZERO WIDTH SPACE) after \"192.0.\", which is invisible; use 192.0.2.7",
                 "192.0.2.7\u2013192.0.2.9|\"192.0.2.7\u2013192.0.2.9\" is not an IPv4 or IPv6 address",
             })
-    void whatIsWrongIsNamed(String text, String problem) {
+    void explainsInvalidRequests(String text, String problem) {
         assertEquals(new Invalid("invalid metallb.io/loadBalancerIPs: \"" + text + "\": " + problem), list(text));
         if (!text.endsWith(",")) {
             assertEquals(new Invalid("invalid spec.loadBalancerIP \"" + text + "\": " + problem), single(text));
@@ -73,7 +73,7 @@ class RequestedAddressesTest {
     }
 
     @Test
-    void noTextDoesHarm() {
+    void randomInputIsParsedOrExplained() {
         String alphabet = "0129af.:,/%- \u00a0\u2013\uff11\u200b\ud83d\ude00\u0000";
         Random random = new Random(4291);
         for (int i = 0; i < 20_000; i++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Both prefixes on one Service (behaviour 3). */
+/** Tests Services that use both annotation prefixes (behaviour 3). */
 class ServiceAnnotationsTest {
     private static final String OLD_POOL = "metallb.universe.tf/address-pool";
 
@@ -23,7 +23,7 @@ class ServiceAnnotationsTest {
     }
 
     @Test
-    void whatTheNewPrefixOverrulesIsNamed() {
+    void reportsAnnotationsThatTheNewPrefixOverrides() {
         ServiceAnnotations empty = ServiceAnnotations.of(Map.of(OLD_POOL, "green", "metallb.io/address-pool", ""));
         assertEquals("", empty.addressPool(), "present but empty beats the old one");
         assertEquals(List.of(OLD_POOL), empty.overruled());
@@ -34,7 +34,7 @@ class ServiceAnnotationsTest {
     }
 
     @Test
-    void theSameTwiceIsNoContradictionAndNeitherIsWhatWeWriteOurselves() {
+    void equalValuesAndThePoolAnnotationAreNotConflicts() {
         ServiceAnnotations annotations = ServiceAnnotations.of(Map.of(
                 OLD_POOL,
                 "green",
@@ -56,7 +56,7 @@ class ServiceAnnotationsTest {
     }
 
     @Test
-    void blanksAroundAPoolMeanNothingAndMakeAnotherSharingKey() {
+    void whitespaceIsIgnoredInPoolNamesButNotInSharingKeys() {
         ServiceAnnotations annotations = ServiceAnnotations.of(Map.of(
                 "metallb.io/address-pool",
                 "\u00a0green\n",
@@ -89,7 +89,7 @@ class ServiceAnnotationsTest {
         "metallb.universe.tf/allow-shared-ips, allow-shared-ip",
         "metallb.io/shared_ip, allow-shared-ip",
     })
-    void aMisspeltAnnotationIsNamedWithTheNearestThatExists(String key, String nearest) {
+    void suggestsTheClosestNameForAMisspelledAnnotation(String key, String nearest) {
         assertEquals(
                 ServiceEvent.warning(
                         "UnknownAnnotation",
@@ -99,7 +99,7 @@ class ServiceAnnotationsTest {
     }
 
     @Test
-    void whatIsLikeNoneIsToldWhatThereIs() {
+    void listsAllAnnotationsIfNoneIsSimilar() {
         assertEquals(
                 "The annotation metallb.io/zone is unknown and has no effect; the known annotations are metallb.io/address-pool,"
                         + " metallb.io/allow-shared-ip, metallb.io/home, metallb.io/loadBalancerIPs",
@@ -107,7 +107,7 @@ class ServiceAnnotationsTest {
     }
 
     @Test
-    void aSentenceOnWhatIsOverruledHasOneFullStopBeforeIt() {
+    void theOverrideNoteFollowsExactlyOnePeriod() {
         ServiceAnnotations annotations =
                 ServiceAnnotations.of(Map.of(OLD_POOL, "green", "metallb.io/address-pool", "blue"));
         String more = " Ignored, because the annotation with the prefix metallb.io/ takes precedence: " + OLD_POOL;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ServiceViewsTest {
 
     @Test
-    void everythingThatADecisionDependsOn() {
+    void convertsAllFields() {
         ServiceView view = ServiceViews.of(read("""
                 {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "shop", "name": "web", "uid": "u1", "resourceVersion": "5",
                     "creationTimestamp": "2026-01-02T03:04:05Z", "labels": {"tier": "front"},
@@ -44,7 +44,7 @@ class ServiceViewsTest {
         assertEquals("a=1,b=2", view.selector(), "sorted, so that equal selectors are equal texts");
         assertEquals(List.of(new ServicePort("TCP", 80), new ServicePort("UDP", 53)), view.ports());
         assertEquals(List.of("198.51.100.7"), view.ingress(), "an entry with a hostname only is not an address");
-        assertTrue(view.foreignIngress(), "and not ours either");
+        assertTrue(view.foreignIngress(), "a hostname comes from another controller");
     }
 
     @Test
@@ -57,11 +57,14 @@ class ServiceViewsTest {
         assertEquals(List.of(), view.ingress());
         assertFalse(view.foreignIngress());
         assertEquals("", view.selector());
-        assertEquals(Instant.ofEpochSecond(Instant.MAX.getEpochSecond()), view.created(), "of unknown age: last");
+        assertEquals(
+                Instant.ofEpochSecond(Instant.MAX.getEpochSecond()),
+                view.created(),
+                "a Service without a creation time sorts last");
     }
 
     @Test
-    void onlyPlainAddressesAreOurs() {
+    void entriesIncludeHostnamesAndOtherIpModes() {
         assertEquals(
                 List.of("192.0.2.1", "192.0.2.2", "192.0.2.3  Proxy", "192.0.2.4 h VIP"),
                 ServiceViews.entries(read("""

@@ -16,7 +16,7 @@ class LatestServiceCacheTest {
     private static final ServiceKey WEB = new ServiceKey("shop", "web");
 
     private final Map<ServiceKey, Service> watched = new HashMap<>();
-    private final LatestServiceCache known = new LatestServiceCache(new LatestServiceCache.Cache() {
+    private final LatestServiceCache cache = new LatestServiceCache(new LatestServiceCache.Cache() {
         @Override
         public Optional<Service> get(ServiceKey key) {
             return Optional.ofNullable(watched.get(key));
@@ -29,55 +29,55 @@ class LatestServiceCacheTest {
     });
 
     @Test
-    void anAnswerCountsUntilTheWatchHasSeenIt() {
+    void aResponseIsUsedUntilTheWatchCatchesUp() {
         watched.put(WEB, service("web", "u1", 9));
-        Service answer = service("web", "u1", 10, "192.0.2.1");
+        Service response = service("web", "u1", 10, "192.0.2.1");
 
-        known.learned(answer);
+        cache.learned(response);
 
-        assertEquals(Optional.of(answer), known.latest(WEB));
-        assertEquals(List.of(answer), known.all());
+        assertEquals(Optional.of(response), cache.latest(WEB));
+        assertEquals(List.of(response), cache.all());
         Service seen = service("web", "u1", 10, "192.0.2.1");
         watched.put(WEB, seen);
-        assertEquals(Optional.of(seen), known.latest(WEB));
+        assertEquals(Optional.of(seen), cache.latest(WEB));
     }
 
     @Test
     void resourceVersionsAreNumbers() {
         watched.put(WEB, service("web", "u1", 999));
-        Service answer = service("web", "u1", 1000);
+        Service response = service("web", "u1", 1000);
 
-        known.learned(answer);
+        cache.learned(response);
 
-        assertEquals(Optional.of(answer), known.latest(WEB), "as text 1000 is before 999");
+        assertEquals(Optional.of(response), cache.latest(WEB), "as text 1000 is before 999");
     }
 
     @Test
-    void anAnswerAboutAServiceThatWasMadeAnewSinceDoesNotCount() {
-        Service anew = service("web", "u2", 20);
-        watched.put(WEB, anew);
+    void ignoresAResponseForAServiceThatWasRecreated() {
+        Service recreated = service("web", "u2", 20);
+        watched.put(WEB, recreated);
 
-        known.learned(service("web", "u1", 30, "192.0.2.1"));
+        cache.learned(service("web", "u1", 30, "192.0.2.1"));
 
-        assertEquals(Optional.of(anew), known.latest(WEB));
+        assertEquals(Optional.of(recreated), cache.latest(WEB));
     }
 
     @Test
-    void whatIsListedAnewCountsThoughItIsOlder() {
+    void aRelistWinsEvenIfItIsOlder() {
         Service restored = service("web", "u1", 9);
         watched.put(WEB, restored);
-        known.learned(service("web", "u1", 10, "192.0.2.1"));
+        cache.learned(service("web", "u1", 10, "192.0.2.1"));
 
-        known.forgetAnswers();
+        cache.forgetAnswers();
 
-        assertEquals(Optional.of(restored), known.latest(WEB));
+        assertEquals(Optional.of(restored), cache.latest(WEB));
     }
 
     @Test
-    void aServiceIsGoneWhenTheWatchSaysSo() {
-        known.learned(service("web", "u1", 10));
+    void aServiceThatIsNotInTheWatchCacheIsDeleted() {
+        cache.learned(service("web", "u1", 10));
 
-        assertEquals(Optional.empty(), known.latest(WEB));
-        assertEquals(List.of(), known.all());
+        assertEquals(Optional.empty(), cache.latest(WEB));
+        assertEquals(List.of(), cache.all());
     }
 }

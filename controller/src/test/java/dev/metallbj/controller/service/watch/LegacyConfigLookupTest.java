@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How seldom it is looked for a configuration that nobody reads, and that nobody is told before. */
+/** Checks that decisions wait for one shared check for the legacy ConfigMap. */
 class LegacyConfigLookupTest {
-    private final List<Runnable> looks = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<Runnable> checks = new ArrayList<>();
+    private final List<String> decisions = new ArrayList<>();
 
     @Test
-    void allWhoAreToBeToldWaitForOneLook() {
+    void decisionsWaitForOneSharedCheck() {
         try (ReconcilerThread thread = new ReconcilerThread()) {
-            LegacyConfigLookup missing = new LegacyConfigLookup(Optional::empty, looks::add, thread);
-            missing.whenKnown(() -> told.add("first"));
-            missing.whenKnown(() -> told.add("second"));
-            missing.lookLater(() -> told.add("later"));
-            assertEquals(1, looks.size());
-            assertEquals(List.of(), told);
+            LegacyConfigLookup missing = new LegacyConfigLookup(Optional::empty, checks::add, thread);
+            missing.whenKnown(() -> decisions.add("first"));
+            missing.whenKnown(() -> decisions.add("second"));
+            missing.lookLater(() -> decisions.add("later"));
+            assertEquals(1, checks.size());
+            assertEquals(List.of(), decisions);
 
-            looks.getFirst().run();
-            assertEquals(List.of("first", "second"), told);
-            missing.whenKnown(() -> told.add("third"));
-            assertEquals(List.of("first", "second", "third"), told, "the answer is fresh");
-            assertEquals(1, looks.size());
+            checks.getFirst().run();
+            assertEquals(List.of("first", "second"), decisions);
+            missing.whenKnown(() -> decisions.add("third"));
+            assertEquals(List.of("first", "second", "third"), decisions, "the last result is recent");
+            assertEquals(1, checks.size());
         }
     }
 }

@@ -63,10 +63,10 @@ class StatusChangeTest {
     }
 
     @Test
-    void theConditionIsPartOfWhatIsWanted() {
+    void theConditionIsPartOfTheDesiredStatus() {
         AssignedCondition full = AssignedCondition.pending(PendingReason.EXHAUSTED, "no available IPs");
-        DesiredStatus complain = new DesiredStatus(List.of(), Optional.empty(), Optional.of(full));
-        StatusChange change = StatusChange.of(service("web", "u1", 1), complain, List.of());
+        DesiredStatus pending = new DesiredStatus(List.of(), Optional.empty(), Optional.of(full));
+        StatusChange change = StatusChange.of(service("web", "u1", 1), pending, List.of());
 
         assertFalse(change.movesAddresses(), "the addresses are not named in the patch");
         assertTrue(change.turnsCondition(), "it was not there");
@@ -90,6 +90,6 @@ class StatusChangeTest {
         assertTrue(give.turnsCondition());
         assertTrue(
                 give.isDoneIn(saying(assigned, fromPool("p", service("web", "u1", 3, "192.0.2.1")))),
-                "the words of a success are not kept");
+                "the message of a success is not compared");
     }
 }

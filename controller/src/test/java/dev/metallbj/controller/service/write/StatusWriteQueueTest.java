@@ -30,30 +30,27 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * The order of writes, and what becomes of those that fail. The API server's failures are played; the real one is in
- * the lab's tests.
- */
+/** Tests the order of writes and the handling of simulated failures. The lab's tests use a real API server. */
 class StatusWriteQueueTest {
 
     private static final DesiredStatus GIVE =
             new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
 
-    /** A request that waits for its answer. */
-    private record Request(StatusChange change, BlockingQueue<Outcome> answer) {}
+    /** A request that waits for its response. */
+    private record Request(StatusChange change, BlockingQueue<Outcome> response) {}
 
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
-    private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> callbacks = new LinkedBlockingQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
     private final ExecutorService pool = Executors.newCachedThreadPool();
-    private final StatusWriteQueue writes = new StatusWriteQueue(thread, pool, this::ask, new Owner(), () -> 0.5);
+    private final StatusWriteQueue writes = new StatusWriteQueue(thread, pool, this::send, new Owner(), () -> 0.5);
 
     private final List<String> rejections = new CopyOnWriteArrayList<>();
 
     private final class Owner implements StatusWriteQueue.Owner {
         @Override
-        public void written(StatusChange change, Outcome.Written answer) {
-            told.add("written " + change.service());
+        public void written(StatusChange change, Outcome.Written response) {
+            callbacks.add("written " + change.service());
         }
 
         @Override
@@ -63,12 +60,12 @@ class StatusWriteQueueTest {
 
         @Override
         public void outdated(Service latest) {
-            told.add("outdated " + latest.getMetadata().getResourceVersion());
+            callbacks.add("outdated " + latest.getMetadata().getResourceVersion());
         }
 
         @Override
         public void reconcileAgain(ServiceKey service) {
-            told.add("again " + service);
+            callbacks.add("again " + service);
         }
     }
 
@@ -79,7 +76,7 @@ class StatusWriteQueueTest {
     }
 
     @Test
-    void aFewAreUnderWayAtATime() throws Exception {
+    void limitsTheRequestsInFlight() throws Exception {
         for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 2; i++) {
             submit("s" + i);
         }
@@ -90,53 +87,53 @@ class StatusWriteQueueTest {
     }
 
     @Test
-    void theNextGoesWhenOneHasEnded() throws Exception {
+    void sendsTheNextRequestWhenOneFinishes() throws Exception {
         for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 1; i++) {
             submit("s" + i);
         }
-        // Each runs on a thread of its own, so those under way may come in any order.
-        List<Request> underWay = new ArrayList<>();
+        // Each request runs on its own thread, so they may arrive in any order.
+        List<Request> inFlight = new ArrayList<>();
         for (int i = 0; i < StatusWriteQueue.IN_FLIGHT; i++) {
-            underWay.add(next());
+            inFlight.add(next());
         }
-        Request first = underWay.getFirst();
-        first.answer().add(done(first));
+        Request first = inFlight.getFirst();
+        first.response().add(done(first));
         assertEquals("s" + StatusWriteQueue.IN_FLIGHT, next().change().service().name());
     }
 
     @Test
-    void aServiceWithARequestUnderWayIsDecidedOnWhenItHasEnded() throws Exception {
+    void aServiceIsReconciledAfterItsRequestFinishes() throws Exception {
         submit("web");
         Request request = next();
 
         assertTrue(on(() -> writes.postponed(key("web"))));
         assertFalse(on(() -> writes.postponed(key("other"))));
-        request.answer().add(done(request));
+        request.response().add(done(request));
 
-        assertEquals("written shop/web", tell());
-        assertEquals("again shop/web", tell());
+        assertEquals("written shop/web", nextCallback());
+        assertEquals("again shop/web", nextCallback());
     }
 
     @Test
-    void aChangeOfTheServiceIsTakenInAndDecidedOnAtOnce() throws Exception {
+    void aConflictIsReconciledImmediately() throws Exception {
         submit("web");
         Request request = next();
 
-        request.answer().add(new Outcome.Outdated(Optional.of(service("web", "u1", 7))));
+        request.response().add(new Outcome.Outdated(Optional.of(service("web", "u1", 7))));
 
-        assertEquals("outdated 7", tell());
-        assertEquals("again shop/web", tell());
+        assertEquals("outdated 7", nextCallback());
+        assertEquals("again shop/web", nextCallback());
         assertEquals(Optional.of(request.change()), on(() -> writes.withdraw(key("web"))));
     }
 
     @Test
-    void aServiceThatOthersChangeAllTheTimeIsNotHammered() throws Exception {
+    void repeatedConflictsBackOff() throws Exception {
         long begin = System.nanoTime();
         for (int attempt = 1; attempt <= 4; attempt++) {
             submit("web");
-            next().answer().add(new Outcome.Outdated(Optional.of(service("web", "u1", attempt))));
-            assertEquals("outdated " + attempt, tell());
-            assertEquals("again shop/web", tell());
+            next().response().add(new Outcome.Outdated(Optional.of(service("web", "u1", attempt))));
+            assertEquals("outdated " + attempt, nextCallback());
+            assertEquals("again shop/web", nextCallback());
             on(() -> writes.withdraw(key("web")));
         }
         long elapsed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
@@ -144,38 +141,38 @@ class StatusWriteQueueTest {
     }
 
     @Test
-    void aRefusedWriteWaitsAloneAndIsDecidedAgain() throws Exception {
+    void aRejectedWriteIsRetriedWithoutDelayingOthers() throws Exception {
         submit("web");
-        next().answer().add(new Outcome.Refused("403 not allowed by the test"));
+        next().response().add(new Outcome.Refused("403 not allowed by the test"));
         submit("other");
         Request other = next();
-        other.answer().add(done(other));
+        other.response().add(done(other));
 
-        assertEquals("written shop/other", tell(), "others do not wait");
-        assertEquals("again shop/web", tell());
+        assertEquals("written shop/other", nextCallback(), "others do not wait");
+        assertEquals("again shop/web", nextCallback());
 
         submit("web");
-        next().answer().add(new Outcome.Refused("403 not allowed by the test"));
-        assertEquals("again shop/web", tell());
+        next().response().add(new Outcome.Refused("403 not allowed by the test"));
+        assertEquals("again shop/web", nextCallback());
         assertEquals(List.of("403 not allowed by the test"), rejections, "retries do not repeat the Event");
     }
 
     @Test
-    void withoutAnApiServerAllWaitTogether() throws Exception {
+    void anUnreachableApiServerPausesAllWrites() throws Exception {
         submit("web");
-        next().answer().add(new Outcome.Unreachable("connection refused by the test"));
-        assertEquals("again shop/web", tell());
+        next().response().add(new Outcome.Unreachable("connection refused by the test"));
+        assertEquals("again shop/web", nextCallback());
         submit("web");
         submit("other");
 
-        assertNull(requests.poll(50, TimeUnit.MILLISECONDS), "sent although the server is away");
+        assertNull(requests.poll(50, TimeUnit.MILLISECONDS), "sent although the API server is unreachable");
         String one = next().change().service().name();
         String another = next().change().service().name();
         assertEquals(Set.of("web", "other"), Set.of(one, another));
     }
 
     @Test
-    void whoDoesNotLeadAnyMoreSendsNothingAndTriesNothingAgain() throws Exception {
+    void losingTheLeadershipStopsWritesAndRetries() throws Exception {
         submit("refused");
         Request refused = next();
         submit("web");
@@ -186,9 +183,9 @@ class StatusWriteQueueTest {
         // Both outcomes are queued before either is processed, so the retry cannot become due between them.
         CompletableFuture<Void> queued = new CompletableFuture<>();
         thread.execute(queued::join);
-        refused.answer().add(new Outcome.Refused("403 not allowed by the test"));
+        refused.response().add(new Outcome.Refused("403 not allowed by the test"));
         awaitCompletedRequests(1);
-        late.answer().add(new Outcome.NotLeading());
+        late.response().add(new Outcome.NotLeading());
         awaitCompletedRequests(2);
         queued.complete(null);
         while (!on(writes::isClosed)) {
@@ -196,10 +193,10 @@ class StatusWriteQueueTest {
         }
         submit("other");
         assertNull(requests.poll(400, TimeUnit.MILLISECONDS), "sent without leading");
-        web.answer().add(done(web));
+        web.response().add(done(web));
 
-        assertEquals("written shop/web", tell(), "what was under way is told of");
-        assertNull(told.poll());
+        assertEquals("written shop/web", nextCallback(), "a write in flight is still reported");
+        assertNull(callbacks.poll());
     }
 
     private void awaitCompletedRequests(int count) throws InterruptedException {
@@ -211,21 +208,21 @@ class StatusWriteQueueTest {
     @Test
     void aServiceThatIsGoneIsNotTriedAgain() throws Exception {
         submit("web");
-        next().answer().add(new Outcome.Refused("403 not allowed by the test"));
+        next().response().add(new Outcome.Refused("403 not allowed by the test"));
         on(() -> {
             writes.forget(key("web"));
             return "";
         });
 
-        assertNull(told.poll(400, TimeUnit.MILLISECONDS));
+        assertNull(callbacks.poll(400, TimeUnit.MILLISECONDS));
         assertEquals(Optional.empty(), on(() -> writes.withdraw(key("web"))));
     }
 
-    private Outcome ask(StatusChange change) {
+    private Outcome send(StatusChange change) {
         Request request = new Request(change, new LinkedBlockingQueue<>());
         requests.add(request);
         try {
-            return request.answer().take();
+            return request.response().take();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Outcome.Unreachable("stopped");
@@ -243,8 +240,8 @@ class StatusWriteQueueTest {
         return requireNonNull(requests.poll(5, TimeUnit.SECONDS), "no request");
     }
 
-    private String tell() throws InterruptedException {
-        return requireNonNull(told.poll(5, TimeUnit.SECONDS), "nothing was told");
+    private String nextCallback() throws InterruptedException {
+        return requireNonNull(callbacks.poll(5, TimeUnit.SECONDS), "no callback");
     }
 
     private static Outcome done(Request request) {
@@ -255,7 +252,7 @@ class StatusWriteQueueTest {
         return new ServiceKey("shop", name);
     }
 
-    /** Runs on the reconciler's thread, after everything that came before. */
+    /** Runs the task on the reconciler thread, after all earlier tasks. */
     private <T extends @Nullable Object> T on(java.util.concurrent.Callable<T> task)
             throws InterruptedException, ExecutionException {
         FutureTask<T> future = new FutureTask<>(task);
