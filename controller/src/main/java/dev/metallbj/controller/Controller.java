@@ -6,6 +6,7 @@ import dev.metallbj.controller.home.NodesWithoutImage;
 import dev.metallbj.controller.home.SpeakerWatch;
 import dev.metallbj.controller.lease.Leadership;
 import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.controller.pool.ConfigSource;
 import dev.metallbj.controller.pool.OldConfigMap;
 import dev.metallbj.controller.report.PoolReports;
@@ -74,6 +75,7 @@ public final class Controller implements AutoCloseable {
     private final Health health = new Health();
     private final Health.Condition cachesRead = health.condition("caches", "configuration not loaded yet");
     private final ReconcilerThread thread = new ReconcilerThread();
+    private final BackgroundScheduler scheduler = new BackgroundScheduler(thread::after);
     private final HttpPort healthPort;
     private final HttpPort metricsPort;
     private final EventRecorder events;
@@ -133,7 +135,7 @@ public final class Controller implements AutoCloseable {
                 thread,
                 configuration,
                 speakers,
-                new OldConfigMap(client, namespace, thread),
+                new OldConfigMap(client, namespace, thread, scheduler),
                 events,
                 metrics,
                 clientMetrics,
@@ -146,18 +148,18 @@ public final class Controller implements AutoCloseable {
                     withoutImage.nodeChanged(change);
                 },
                 reconciler::nodes);
-        OtherControllers others = new OtherControllers(own(arguments, namespace), events, thread::after, reconciler);
+        OtherControllers others = new OtherControllers(own(arguments, namespace), events, scheduler, reconciler);
         leadership = new Leadership(
                 client,
                 new Leadership.Names(namespace, LEASE, identity(arguments)),
                 ControllerFlags.leaseSettings(arguments),
                 leading(others),
                 health);
-        operator = new OperatorRun(client, thread, reconciler, namespace);
+        operator = new OperatorRun(client, thread, reconciler, new StartObstacle(client, namespace, scheduler));
         memberlistSecret = Optional.of(arguments.get(ControllerFlags.ML_SECRET_NAME))
                 .filter(name -> !name.isEmpty())
                 .map(name -> new MemberlistSecret.Names(namespace, name, arguments.get(ControllerFlags.DEPLOYMENT)))
-                .map(names -> new MemberlistSecret(client, events, names));
+                .map(names -> new MemberlistSecret(client, events, scheduler, names));
         WebhookMode mode = arguments.get(ControllerFlags.WEBHOOK_MODE);
         webhooksOnly =
                 mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new ServicesForWebhooks(client)) : Optional.empty();
@@ -198,14 +200,14 @@ public final class Controller implements AutoCloseable {
         return new Leadership.Listener() {
             @Override
             public void begun(Term term, Optional<String> lastWrite) {
-                valuesObjects.ifPresent(values -> thread.execute(() -> values.begun(term)));
+                valuesObjects.ifPresent(values -> values.begun(term, lastWrite));
                 withoutImage.begun();
                 others.begun(term, lastWrite);
             }
 
             @Override
             public void ended(Term term) {
-                valuesObjects.ifPresent(values -> thread.execute(values::ended));
+                valuesObjects.ifPresent(values -> values.ended(term));
                 withoutImage.ended();
                 others.ended(term);
             }
@@ -348,10 +350,10 @@ public final class Controller implements AutoCloseable {
         rights.close();
         nodes.close();
         speakers.close();
-        memberlistSecret.ifPresent(MemberlistSecret::close);
         valuesObjects.ifPresent(ValuesObjects::close);
         webhooksOnly.ifPresent(ServicesForWebhooks::close);
         leadership.stepDown();
+        scheduler.close();
         try {
             boolean finished = reconciler.finish(LAST_WRITES);
             leadership.close(finished, RELEASE);

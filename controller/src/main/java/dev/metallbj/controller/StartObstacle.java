@@ -1,5 +1,6 @@
 package dev.metallbj.controller;
 
+import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
@@ -14,61 +15,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says in the log why the caches are not read yet. They try again without a word, so this asks the API server itself, rarely: it may be away, the
- * custom resources may not be installed (404), or a role may be missing (403).
+ * Logs why the caches are not synced yet. The informers retry silently, so this class sends its own occasional requests
+ * to find the cause: an unreachable API server, a missing CRD (404) or a missing RBAC permission (403).
  */
 final class StartObstacle {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartObstacle.class);
 
-    /** Long enough for a start without obstacles. */
-    private static final Duration FIRST = Duration.ofSeconds(5);
+    /** A normal startup takes less time than this. */
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
 
-    private static final Duration AGAIN = Duration.ofSeconds(60);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(60);
 
     private final KubernetesClient client;
     private final String operatorNamespace;
+    private final BackgroundScheduler scheduler;
+    private volatile boolean stopped;
 
-    StartObstacle(KubernetesClient client, String operatorNamespace) {
+    StartObstacle(KubernetesClient client, String operatorNamespace, BackgroundScheduler scheduler) {
         this.client = client;
         this.operatorNamespace = operatorNamespace;
+        this.scheduler = scheduler;
     }
 
-    /** Starts a thread that ends when it is interrupted, or when the client is closed. */
-    Thread tellUntilInterrupted() {
-        return Thread.ofPlatform().daemon().name("start-obstacle").start(() -> {
-            try {
-                Thread.sleep(FIRST);
-                while (true) {
-                    find().ifPresent(cause -> LOG.atWarn()
-                            .addKeyValue("event", "waiting")
-                            .addKeyValue("cause", cause)
-                            .log("cannot read from the API server yet, trying again"));
-                    Thread.sleep(AGAIN);
-                }
-            } catch (InterruptedException synced) {
-                LOG.atDebug().log("caches are read");
-            } catch (IllegalStateException closed) {
-                // So says a client that the end of the program has closed meanwhile.
-                LOG.atDebug().log("the program ends");
-            }
-        });
+    /** Checks in the background until {@link #stop} is called or the scheduler is closed. */
+    void start() {
+        scheduler.repeatAfter(INITIAL_DELAY, this::check);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    private Optional<Duration> check() {
+        if (stopped) {
+            return Optional.empty();
+        }
+        find().filter(cause -> !stopped && !scheduler.isClosed())
+                .ifPresent(cause -> LOG.atWarn()
+                        .addKeyValue("event", "waiting")
+                        .addKeyValue("cause", cause)
+                        .log("cannot read from the API server yet, trying again"));
+        return Optional.of(CHECK_INTERVAL);
     }
 
     private Optional<String> find() {
-        return refusal("services", client.resources(Service.class).inAnyNamespace())
-                .or(() -> refusal("namespaces", client.resources(Namespace.class)))
-                .or(() -> refusal(
+        return tryList("services", client.resources(Service.class).inAnyNamespace())
+                .or(() -> tryList("namespaces", client.resources(Namespace.class)))
+                .or(() -> tryList(
                         "ipaddresspools.metallb.io",
                         client.resources(IPAddressPool.class).inNamespace(operatorNamespace)));
     }
 
-    private static <L> Optional<String> refusal(String what, Listable<L> list) {
+    private static <L> Optional<String> tryList(String resource, Listable<L> list) {
         try {
             list.list(new ListOptionsBuilder().withLimit(1L).build());
             return Optional.empty();
-        } catch (KubernetesClientException refused) {
-            return Optional.of("list " + what + ": " + Causes.line(refused));
+        } catch (KubernetesClientException e) {
+            return Optional.of("list " + resource + ": " + Causes.line(e));
         }
     }
 }

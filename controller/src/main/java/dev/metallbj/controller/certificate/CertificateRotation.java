@@ -1,14 +1,20 @@
 package dev.metallbj.controller.certificate;
 
+import dev.metallbj.controller.operator.NamedObjectReconciler;
+import dev.metallbj.controller.operator.RetryException;
+import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.TlsIdentity;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
-import dev.metallbj.runtime.kubernetes.Informers;
-import dev.metallbj.runtime.kubernetes.Selection;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
@@ -16,13 +22,11 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,15 +34,17 @@ import org.slf4j.LoggerFactory;
  * Issues and renews the webhook's certificates, shares them with other replicas through a Secret, and injects the CA
  * into the webhook configuration.
  *
- * <p>A dedicated thread reconciles when the Secret or the configuration changes, when a renewal is due, and otherwise
- * twice a day. Rotation causes no failed calls: a certificate is served only after every API server trusts its CA, and
- * a CA stays in the bundles until it expires. If replicas race, the Secret's resourceVersion lets one write win, and
- * the other replicas adopt its keys.
+ * <p>Every replica reconciles when the webhook configuration, the Secret or the BGPPeer CRD changes, when a renewal is
+ * due, and otherwise twice a day. It reads the objects from the API server, because a cache may lag behind its writes.
+ *
+ * <p>Rotation causes no failed calls: a certificate is served only after every API server trusts its CA, and a CA stays
+ * in the bundles until it expires. If replicas race, the Secret's resourceVersion lets one write win, and the other
+ * replicas adopt its keys.
  *
  * <p>The readiness condition is met when the port serves a certificate whose CA is in the configuration. A later API
  * server outage does not affect readiness.
  */
-public final class CertificateRotation implements AutoCloseable {
+public final class CertificateRotation extends NamedObjectReconciler<WebhookConfiguration> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRotation.class);
 
@@ -54,21 +60,18 @@ public final class CertificateRotation implements AutoCloseable {
     private final Lifetimes lifetimes;
     private final Clock clock;
     private final Health.Condition ready;
-    private final Informers watches;
-    private final Semaphore changes = new Semaphore(0);
-    private final Thread thread;
+    private final String secretName;
+    private final RetryLog retryLog;
 
     /** CAs that this process created but that did not reach the Secret. */
     private final Set<X509Certificate> rejected = new HashSet<>();
 
     private volatile Optional<WebhookKeys> inUse = Optional.empty();
-    private volatile boolean closed;
     private volatile int port;
     private boolean isReady;
-    private String lastProblem = "";
 
     /**
-     * Creates an instance that does nothing until {@link #start} is called.
+     * Creates an instance that does nothing until {@link #start(int)} is called.
      *
      * @param client remains owned by the caller
      * @param host the Service through which the API server calls the webhook
@@ -83,19 +86,22 @@ public final class CertificateRotation implements AutoCloseable {
             Lifetimes lifetimes,
             Clock clock,
             Health.Condition ready) {
+        super(
+                "webhook-certificates",
+                client,
+                new WebhookConfiguration(),
+                new ResourceID(ValidatingWebhookCaInjector.CONFIGURATION),
+                BACKOFF);
+        this.secretName = secretName;
         this.secret = new KeySecret(client, host.namespace(), secretName);
         this.validatingInjector = new ValidatingWebhookCaInjector(client, host);
         this.host = host;
         this.lifetimes = lifetimes;
         this.clock = clock;
         this.ready = ready;
-        this.watches = new Informers(client);
-        watches.add(Selection.one(host.namespace(), secretName, Secret.class), change -> changes.release());
-        watches.add(
-                Selection.one("", ValidatingWebhookCaInjector.CONFIGURATION, WebhookConfiguration.class),
-                change -> changes.release());
-        this.conversionInjector = new ConversionWebhookCaInjector(client, host, changes::release);
-        this.thread = Thread.ofPlatform().daemon().name("webhook-certificates").unstarted(this::run);
+        this.conversionInjector = new ConversionWebhookCaInjector(client, host, this::trigger);
+        this.retryLog = new RetryLog(
+                LOG, "secret", secret.toString(), "cannot create or renew the webhook certificate, trying again");
     }
 
     /**
@@ -105,8 +111,7 @@ public final class CertificateRotation implements AutoCloseable {
      */
     public void start(int openPort) {
         port = openPort;
-        watches.start();
-        thread.start();
+        start();
     }
 
     /** Returns the certificate and key to serve, or empty until they exist. Thread-safe. */
@@ -117,65 +122,57 @@ public final class CertificateRotation implements AutoCloseable {
     /** Stops without waiting. {@link #identity} remains available. */
     @Override
     public void close() {
-        closed = true;
-        thread.interrupt();
-        watches.close();
+        super.close();
         conversionInjector.close();
     }
 
-    private void run() {
-        int failures = 0;
-        try {
-            while (!closed) {
-                changes.drainPermits();
-                failures = reconcileOnce() ? 0 : failures + 1;
-                if (failures == 0) {
-                    Thread.sleep(MIN_RECONCILE_INTERVAL);
-                    var _ = changes.tryAcquire(untilNextCheck().toMillis(), TimeUnit.MILLISECONDS);
-                } else {
-                    Duration pause =
-                            BACKOFF.delay(failures, ThreadLocalRandom.current().nextDouble());
-                    var _ = changes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
-                    Thread.sleep(MIN_RECONCILE_INTERVAL);
-                }
-            }
-        } catch (InterruptedException e) {
-            LOG.atDebug().log("certificates are no longer kept");
-        }
+    @Override
+    public List<EventSource<?, WebhookConfiguration>> prepareEventSources(
+            EventSourceContext<WebhookConfiguration> context) {
+        List<EventSource<?, WebhookConfiguration>> sources = new ArrayList<>(super.prepareEventSources(context));
+        sources.add(watch(Secret.class, host.namespace(), secretName, context));
+        return sources;
     }
 
-    /** Returns false if the reconciliation must be retried. */
-    private boolean reconcileOnce() throws InterruptedException {
-        String problem;
+    @Override
+    public UpdateControl<WebhookConfiguration> reconcile(
+            WebhookConfiguration cached, Context<WebhookConfiguration> context)
+            throws GeneralSecurityException, IOException, RetryException, InterruptedException {
         try {
             use(rotate(secret.read()));
             isReady = true;
-            lastProblem = "";
+            retryLog.reset();
             ready.holds();
-            return true;
-        } catch (ValidatingWebhookCaInjector.WebhookNotRegisteredException e) {
+        } finally {
+            // JOSDK's rate limiter reads the wall clock, so it would stall if the clock were set back.
+            Thread.sleep(MIN_RECONCILE_INTERVAL);
+        }
+        return UpdateControl.<WebhookConfiguration>noUpdate().rescheduleAfter(untilNextCheck());
+    }
+
+    @Override
+    protected void reportFailure(Exception e) {
+        String cause = e.toString();
+        if (e instanceof RetryException) {
+            // The webhook is not registered, so the API server cannot call it.
             isReady = false;
-            problem = String.valueOf(e.getMessage());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                LOG.atDebug().log("another replica was faster, or somebody has changed the object");
-                return false;
+            cause = String.valueOf(e.getMessage());
+        } else if (e instanceof KubernetesClientException failed) {
+            if (failed.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                LOG.atDebug().log("another replica or client changed the object first");
+                return;
             }
-            problem = Causes.line(e);
-        } catch (GeneralSecurityException | IOException | RuntimeException e) {
-            problem = e.toString();
+            cause = Causes.line(e);
         }
         if (!isReady) {
-            ready.fails(problem);
+            ready.fails(cause);
         }
-        warnOnce(problem);
-        return false;
+        retryLog.warn(cause);
     }
 
     /** Updates the Secret if necessary and returns the keys that it now holds. */
     private WebhookKeys rotate(KeySecret.Stored stored)
-            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
-                    InterruptedException {
+            throws GeneralSecurityException, RetryException, InterruptedException {
         Instant now = clock.instant();
         return switch (RotationStep.decide(stored.data(), inUse, host, lifetimes, now)) {
             case RotationStep.Keep keep -> keep.keys();
@@ -191,8 +188,7 @@ public final class CertificateRotation implements AutoCloseable {
 
     /** Adds the new CA to the bundles before any replica can find it in the Secret. */
     private WebhookKeys renewAll(KeySecret.Stored stored, WebhookKeys old, Instant now)
-            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException,
-                    InterruptedException {
+            throws GeneralSecurityException, RetryException, InterruptedException {
         WebhookKeys next = issuer().all(now);
         // The CA counts as rejected only until it is in the Secret, where other replicas may adopt it.
         rejected.add(next.ca().certificate());
@@ -222,8 +218,7 @@ public final class CertificateRotation implements AutoCloseable {
 
     /** Switches to these keys as soon as the API server trusts them. */
     private void use(WebhookKeys keys)
-            throws GeneralSecurityException, ValidatingWebhookCaInjector.WebhookNotRegisteredException, IOException,
-                    InterruptedException {
+            throws GeneralSecurityException, RetryException, IOException, InterruptedException {
         rejected.remove(keys.ca().certificate());
         Optional<WebhookKeys> before = inUse;
         if (before.isEmpty()) {
@@ -240,8 +235,7 @@ public final class CertificateRotation implements AutoCloseable {
     }
 
     /** Adds these CAs to the bundles. During a CA change, waits until every API server has seen the update. */
-    private void trust(List<WebhookKeys> keys)
-            throws ValidatingWebhookCaInjector.WebhookNotRegisteredException, InterruptedException {
+    private void trust(List<WebhookKeys> keys) throws RetryException, InterruptedException {
         List<X509Certificate> cas =
                 keys.stream().map(one -> one.ca().certificate()).distinct().toList();
         CaBundle wanted = new CaBundle(cas, rejected);
@@ -251,7 +245,7 @@ public final class CertificateRotation implements AutoCloseable {
     }
 
     /** Returns whether anything was written. */
-    private boolean injectBundle(CaBundle wanted) throws ValidatingWebhookCaInjector.WebhookNotRegisteredException {
+    private boolean injectBundle(CaBundle wanted) throws RetryException {
         boolean written = validatingInjector.ensure(wanted, clock.instant());
         return conversionInjector.ensure(wanted, clock.instant()) || written;
     }
@@ -263,16 +257,5 @@ public final class CertificateRotation implements AutoCloseable {
             return Duration.ZERO;
         }
         return untilDue.compareTo(lifetimes.recheck()) < 0 ? untilDue : lifetimes.recheck();
-    }
-
-    private void warnOnce(String problem) {
-        if (!closed && !problem.equals(lastProblem)) {
-            lastProblem = problem;
-            LOG.atWarn()
-                    .addKeyValue("event", "waiting")
-                    .addKeyValue("secret", secret.toString())
-                    .addKeyValue("cause", problem)
-                    .log("cannot create or renew the webhook certificate, trying again");
-        }
     }
 }

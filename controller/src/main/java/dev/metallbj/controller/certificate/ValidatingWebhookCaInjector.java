@@ -2,6 +2,7 @@ package dev.metallbj.controller.certificate;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.controller.operator.RetryException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -40,14 +41,14 @@ final class ValidatingWebhookCaInjector {
      * Updates the bundles that differ from the desired one.
      *
      * @return whether anything was written
-     * @throws WebhookNotRegisteredException if no webhook points to the Service
+     * @throws RetryException if no webhook points to the Service
      * @throws KubernetesClientException with code 409 after a concurrent change
      */
-    boolean ensure(CaBundle wanted, Instant now) throws WebhookNotRegisteredException {
+    boolean ensure(CaBundle wanted, Instant now) throws RetryException {
         Resource<WebhookConfiguration> resource =
                 client.resources(WebhookConfiguration.class).withName(CONFIGURATION);
         WebhookConfiguration configuration = Optional.ofNullable(resource.get())
-                .orElseThrow(() -> new WebhookNotRegisteredException("ValidatingWebhookConfiguration " + CONFIGURATION
+                .orElseThrow(() -> new RetryException("ValidatingWebhookConfiguration " + CONFIGURATION
                         + " does not exist: create it (the chart does), or set --webhook-mode=disabled"));
         List<Map<String, Object>> changes = changes(configuration, wanted, now);
         if (changes.isEmpty()) {
@@ -71,7 +72,7 @@ final class ValidatingWebhookCaInjector {
     }
 
     private List<Map<String, Object>> changes(WebhookConfiguration configuration, CaBundle wanted, Instant now)
-            throws WebhookNotRegisteredException {
+            throws RetryException {
         List<Map<String, Object>> changes = new ArrayList<>();
         boolean registered = false;
         for (WebhookConfiguration.Webhook webhook : configuration.getWebhooks()) {
@@ -82,7 +83,7 @@ final class ValidatingWebhookCaInjector {
             }
         }
         if (!registered) {
-            throw new WebhookNotRegisteredException("ValidatingWebhookConfiguration " + CONFIGURATION
+            throw new RetryException("ValidatingWebhookConfiguration " + CONFIGURATION
                     + " has no webhook with clientConfig.service " + host + ": add one, or correct --cert-service-name"
                     + others(configuration));
         }
@@ -108,14 +109,5 @@ final class ValidatingWebhookCaInjector {
         change.put("name", webhook);
         change.put("clientConfig", Map.of("caBundle", bundle));
         return change;
-    }
-
-    /** The webhook configuration is missing or does not point to this controller. */
-    static final class WebhookNotRegisteredException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        WebhookNotRegisteredException(String message) {
-            super(message);
-        }
     }
 }

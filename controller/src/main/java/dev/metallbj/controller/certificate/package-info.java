@@ -2,7 +2,7 @@
  * Issues, renews and adopts the webhook's CA and serving certificate (RFC 5280). They are stored in a Secret, and the
  * CA is injected into each {@code caBundle}.
  *
- * <p>{@link dev.metallbj.controller.certificate.CertificateRotation} does the I/O on a dedicated thread. {@code
+ * <p>{@link dev.metallbj.controller.certificate.CertificateRotation} is the reconciler and does the I/O. {@code
  * WebhookKeys}, {@code RotationStep} and {@code CaBundle} are pure. The package does not depend on the admission logic.
  */
 @NullMarked

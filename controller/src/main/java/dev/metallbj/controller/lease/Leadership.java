@@ -5,6 +5,7 @@ import dev.metallbj.controller.lease.state.LeaseRecord;
 import dev.metallbj.controller.lease.state.LeaseSettings;
 import dev.metallbj.controller.lease.state.ObservedLease;
 import dev.metallbj.controller.lease.state.Step;
+import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Causes;
@@ -77,6 +78,7 @@ public final class Leadership {
     private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final ExecutorService requests = WorkThreads.lasting("lease-request");
     private final Thread thread;
+    private final RetryLog retryLog;
 
     private volatile Optional<Term> term = Optional.empty();
     private volatile boolean closed;
@@ -85,7 +87,6 @@ public final class Leadership {
     private Optional<Term> latest = Optional.empty();
     private int termNumber;
     private Optional<String> observedLeader = Optional.empty();
-    private String lastWarning = "";
     private boolean closing;
     private boolean releasing;
 
@@ -98,6 +99,11 @@ public final class Leadership {
         this.api = new LeaseApi(new BoundedRequests(client, settings.requestLimit()), names.namespace(), names.name());
         this.termRequests = new BoundedRequests(client, settings.writeLimit());
         this.client = client;
+        this.retryLog = new RetryLog(
+                LOG,
+                "lease",
+                names.namespace() + "/" + names.name(),
+                "cannot read or write the Lease for leader election, trying again");
         this.machine = new LeaseMachine(names.identity(), settings, System.nanoTime());
         this.thread = Thread.ofPlatform().daemon().name("leadership").unstarted(this::run);
     }
@@ -111,12 +117,12 @@ public final class Leadership {
     }
 
     private void watch() {
-        Informers news = new Informers(client);
-        news.add(
+        Informers informers = new Informers(client);
+        informers.add(
                 Selection.one(names.namespace(), names.name(), Lease.class),
                 change -> inbox.add(() -> noticed(change)));
-        news.start();
-        watch = Optional.of(news);
+        informers.start();
+        watch = Optional.of(informers);
     }
 
     private void stopWatch() {
@@ -168,7 +174,7 @@ public final class Leadership {
             try {
                 release();
             } catch (KubernetesClientException e) {
-                warnOnce(Causes.line(e));
+                retryLog.warn(Causes.line(e));
             }
         }
     }
@@ -181,7 +187,7 @@ public final class Leadership {
                 request(() -> {
                     Optional<ObservedLease> lease = api.read();
                     return () -> {
-                        requestSucceeded();
+                        retryLog.reset();
                         machine.read(lease, System.nanoTime());
                     };
                 });
@@ -192,15 +198,15 @@ public final class Leadership {
                 request(() -> {
                     ObservedLease lease = api.write(write.before(), record, lastWrite);
                     return () -> {
-                        requestSucceeded();
+                        retryLog.reset();
                         machine.written(lease, System.nanoTime());
                     };
                 });
             }
             case Step.Wait wait -> {
-                Runnable news = inbox.poll(Math.min(wait.nanos(), HEARTBEAT_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
-                if (news != null) {
-                    news.run();
+                Runnable task = inbox.poll(Math.min(wait.nanos(), HEARTBEAT_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
+                if (task != null) {
+                    task.run();
                 }
             }
         }
@@ -222,14 +228,10 @@ public final class Leadership {
             return () -> failed(e);
         } catch (Exception e) {
             return () -> {
-                warnOnce(e.toString());
+                retryLog.warn(e.toString());
                 machine.failed(System.nanoTime());
             };
         }
-    }
-
-    private void requestSucceeded() {
-        lastWarning = "";
     }
 
     private void failed(KubernetesClientException failed) {
@@ -240,7 +242,7 @@ public final class Leadership {
             machine.conflict(System.nanoTime());
             return;
         }
-        warnOnce(Causes.line(failed));
+        retryLog.warn(Causes.line(failed));
         machine.failed(System.nanoTime());
     }
 
@@ -303,17 +305,6 @@ public final class Leadership {
                 .addKeyValue("leader", machine.otherHolder().orElse(""))
                 .log("this controller is no longer the leader");
         listener.ended(ended);
-    }
-
-    private void warnOnce(String cause) {
-        if (!cause.equals(lastWarning)) {
-            lastWarning = cause;
-            LOG.atWarn()
-                    .addKeyValue("event", "waiting")
-                    .addKeyValue("lease", names.namespace() + "/" + names.name())
-                    .addKeyValue("cause", cause)
-                    .log("cannot read or write the Lease for leader election, trying again");
-        }
     }
 
     /** Releases the Lease. If this throws {@link KubernetesClientException}, the Lease expires instead. */

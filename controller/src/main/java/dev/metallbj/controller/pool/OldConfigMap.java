@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Detects the ConfigMap {@code config}, which MetalLB used before version 0.13, so that users who have it and no pool
- * get a hint. It is read only while there are no pools, with one request on a temporary thread. If RBAC forbids that,
+ * get a hint. It is read only while there are no pools, with one request in the background. If RBAC forbids that,
  * only the hint is lost.
  *
  * <p>All methods are called on the reconciler thread.
@@ -46,6 +46,7 @@ public final class OldConfigMap {
     private final KubernetesClient client;
     private final String namespace;
     private final Executor reconciler;
+    private final Executor background;
     private CheckResult last = CheckResult.FAILED;
 
     /**
@@ -53,8 +54,10 @@ public final class OldConfigMap {
      *
      * @param namespace the controller's namespace
      * @param reconciler the reconciler thread
+     * @param background runs the request
      */
-    public OldConfigMap(KubernetesClient client, String namespace, Executor reconciler) {
+    public OldConfigMap(KubernetesClient client, String namespace, Executor reconciler, Executor background) {
+        this.background = background;
         this.client = client;
         this.namespace = namespace;
         this.reconciler = reconciler;
@@ -74,7 +77,7 @@ public final class OldConfigMap {
             then.run();
             return;
         }
-        Thread.ofPlatform().daemon().name("old-configmap").start(() -> {
+        background.execute(() -> {
             CheckResult result = fetch();
             reconciler.execute(() -> {
                 recordResult(result);

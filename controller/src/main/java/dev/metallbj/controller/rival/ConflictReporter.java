@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs conflicting controllers and emits an Event on their Deployment, or on their Pod if they have no Deployment of
- * their own. A running controller is reported periodically, and one that is only installed is reported once. Runs on
- * the polling thread.
+ * their own. A running controller is reported periodically, and one that is only installed is reported once. Used
+ * only by the polling task.
  */
 final class ConflictReporter {
 
@@ -123,7 +123,7 @@ final class ConflictReporter {
             LOG.atWarn()
                     .addKeyValue("event", "waiting")
                     .addKeyValue("cause", Causes.line(cause))
-                    .log("cannot check for conflicting controllers in this namespace; nothing else is" + " affected");
+                    .log("cannot check for conflicting controllers in this namespace; nothing else is affected");
         }
     }
 }

@@ -8,14 +8,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Polls for conflicting controllers during one term, and enables IP allocation while there is none. It polls
- * immediately, then every minute, or every second during a conflict. Each poll runs on a short-lived thread, so an idle
- * controller needs no thread for it.
+ * immediately, then every minute, or every second during a conflict. It does not watch, because the roles of
+ * earlier versions do not allow that.
  */
 final class ConflictingControllerPoller {
 
@@ -30,7 +29,6 @@ final class ConflictingControllerPoller {
     /** If the API server granted the Lease but fails this many Pod lists in a row, it is unlikely to recover soon. */
     private static final int MAX_ATTEMPTS = 3;
 
-    private final BiConsumer<Duration, Runnable> timer;
     private final Leadership.Listener delegate;
     private final Term term;
     private final ControllerLister lister;
@@ -38,7 +36,7 @@ final class ConflictingControllerPoller {
     // Guarded by this object's lock.
     private boolean allocating;
     private boolean ended;
-    // The remaining fields belong to the polling thread.
+    // The remaining fields belong to the polling task.
     private Optional<String> lastWrite;
     private boolean waiting;
     private int failures;
@@ -47,11 +45,9 @@ final class ConflictingControllerPoller {
     ConflictingControllerPoller(
             OtherControllers.Own own,
             EventRecorder events,
-            BiConsumer<Duration, Runnable> timer,
             Leadership.Listener delegate,
             Term term,
             Optional<String> lastWrite) {
-        this.timer = timer;
         this.delegate = delegate;
         this.term = term;
         this.lastWrite = lastWrite;
@@ -59,24 +55,21 @@ final class ConflictingControllerPoller {
         this.report = new ConflictReporter(own, events, lister);
     }
 
-    /** Starts polling until the term ends, and returns immediately. */
-    void start() {
-        Thread.ofPlatform().daemon().name("other-controllers").start(() -> {
-            if (term.isOver()) {
-                return;
+    /** Polls once and returns the delay until the next poll, or empty once the term has ended. */
+    Optional<Duration> run() {
+        if (term.isOver()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(poll());
+        } catch (RuntimeException e) {
+            // An unexpected failure must not block allocation.
+            startAllocating();
+            if (!term.isOver()) {
+                LOG.atError().setCause(e).log("cannot check for conflicting controllers");
             }
-            Duration pause = IDLE_INTERVAL;
-            try {
-                pause = poll();
-            } catch (RuntimeException e) {
-                // An unexpected failure must not block allocation.
-                startAllocating();
-                if (!term.isOver()) {
-                    LOG.atError().setCause(e).log("cannot check for conflicting controllers");
-                }
-            }
-            timer.accept(pause, this::start);
-        });
+            return Optional.of(IDLE_INTERVAL);
+        }
     }
 
     /** Stops allocation permanently, at the end of the term. */
@@ -85,7 +78,6 @@ final class ConflictingControllerPoller {
         ended = true;
     }
 
-    /** Polls once and returns the delay until the next poll. */
     private Duration poll() {
         Pods pods;
         try {

@@ -2,10 +2,9 @@ package dev.metallbj.controller.rival;
 
 import dev.metallbj.controller.lease.Leadership;
 import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Delays a term for the Service reconciler while a MetalLB controller runs in the same namespace, because that
@@ -26,31 +25,29 @@ public final class OtherControllers implements Leadership.Listener {
 
     private final Own own;
     private final EventRecorder events;
-    private final BiConsumer<Duration, Runnable> timer;
+    private final BackgroundScheduler scheduler;
     private final Leadership.Listener delegate;
     private Optional<ConflictingControllerPoller> poller = Optional.empty();
 
     /**
      * Creates an instance that sends no request until a term begins.
      *
-     * @param timer runs a non-blocking task once, after a delay
      * @param delegate sees the term begin when there is no conflict and end when one appears, possibly several times
      *     per term. It is called on any thread, one call at a time, and must not block.
      */
     public OtherControllers(
-            Own own, EventRecorder events, BiConsumer<Duration, Runnable> timer, Leadership.Listener delegate) {
+            Own own, EventRecorder events, BackgroundScheduler scheduler, Leadership.Listener delegate) {
         this.own = own;
         this.events = events;
-        this.timer = timer;
+        this.scheduler = scheduler;
         this.delegate = delegate;
     }
 
     @Override
     public synchronized void begun(Term term, Optional<String> lastWrite) {
-        ConflictingControllerPoller begun =
-                new ConflictingControllerPoller(own, events, timer, delegate, term, lastWrite);
+        ConflictingControllerPoller begun = new ConflictingControllerPoller(own, events, delegate, term, lastWrite);
         poller = Optional.of(begun);
-        begun.start();
+        scheduler.repeat(begun::run);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.metallbj.controller.secret;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.controller.operator.BackgroundScheduler;
+import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.EventRecorder;
@@ -25,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the gossip key Secret if it does not exist. A background thread retries until it succeeds and then exits. An
- * existing Secret is never changed, even if it is invalid, because running speakers have already read it.
+ * Creates the gossip key Secret if it does not exist. A background task retries until it succeeds; the
+ * role does not allow watching the Secret. An existing Secret is never changed, even if it is invalid, because running
+ * speakers have already read it.
  */
-public final class MemberlistSecret implements AutoCloseable {
+public final class MemberlistSecret {
 
     /**
      * Identifies the Secret and its owner.
@@ -60,43 +63,40 @@ public final class MemberlistSecret implements AutoCloseable {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final Names names;
-    private final Thread thread;
-    private volatile boolean closed;
-    private String lastCause = "";
+    private final BackgroundScheduler scheduler;
+    private final RetryLog retryLog;
+    private int failures;
 
     /** Creates an instance that does nothing until {@link #start} is called. */
-    public MemberlistSecret(KubernetesClient client, EventRecorder events, Names names) {
+    public MemberlistSecret(KubernetesClient client, EventRecorder events, BackgroundScheduler scheduler, Names names) {
         this.client = client;
         this.events = events;
+        this.scheduler = scheduler;
         this.names = names;
-        this.thread = Thread.ofPlatform().daemon().name("memberlist-secret").unstarted(this::run);
+        this.retryLog = new RetryLog(
+                LOG,
+                "secret",
+                names.namespace() + "/" + names.secret(),
+                "cannot create the memberlist Secret yet, trying again");
     }
 
-    /** Starts the background thread and returns immediately. */
+    /** Starts the background task and returns immediately. */
     public void start() {
-        thread.start();
+        scheduler.repeat(this::attempt);
     }
 
-    @Override
-    public void close() {
-        closed = true;
-        thread.interrupt();
-    }
-
-    private void run() {
-        for (int failures = 1; !closed; failures++) {
-            try {
-                ensure();
-                return;
-            } catch (KubernetesClientException | IllegalArgumentException e) {
-                // The client throws IllegalArgumentException for a name that is invalid in a URL.
-                warnOnce(Causes.line(e));
+    /** Returns the delay until the next attempt, or empty once the Secret exists. */
+    private Optional<Duration> attempt() {
+        try {
+            ensure();
+            return Optional.empty();
+        } catch (KubernetesClientException | IllegalArgumentException e) {
+            // The client throws IllegalArgumentException for a name that is invalid in a URL.
+            if (!scheduler.isClosed()) {
+                retryLog.warn(Causes.line(e));
             }
-            try {
-                Thread.sleep(BACKOFF.delay(failures, ThreadLocalRandom.current().nextDouble()));
-            } catch (InterruptedException e) {
-                return;
-            }
+            return Optional.of(
+                    BACKOFF.delay(++failures, ThreadLocalRandom.current().nextDouble()));
         }
     }
 
@@ -218,16 +218,5 @@ public final class MemberlistSecret implements AutoCloseable {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         return Base64.getEncoder().withoutPadding().encodeToString(key);
-    }
-
-    private void warnOnce(String cause) {
-        if (!closed && !cause.equals(lastCause)) {
-            lastCause = cause;
-            LOG.atWarn()
-                    .addKeyValue("event", "waiting")
-                    .addKeyValue("secret", names.namespace() + "/" + names.secret())
-                    .addKeyValue("cause", cause)
-                    .log("cannot create the memberlist Secret yet, trying again");
-        }
     }
 }

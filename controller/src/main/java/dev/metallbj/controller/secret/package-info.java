@@ -1,8 +1,7 @@
 /**
  * Creates the Secret that holds the gossip key (behaviour 8.3).
  *
- * <p>A dedicated thread does the I/O and exits once the Secret exists. The package does not depend on Services or
- * pools.
+ * <p>A background task retries until the Secret exists. The package does not depend on Services or pools.
  */
 @NullMarked
 package dev.metallbj.controller.secret;

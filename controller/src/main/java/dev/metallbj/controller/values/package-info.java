@@ -3,7 +3,7 @@
  * ConfigMap. As part of the Helm release, they could not be created before their CRDs, hooks would recreate them at
  * every upgrade, and uninstalling would delete them.
  *
- * <p>{@code ValuesDocument} and {@code ObjectsPlan} are pure. {@code ValuesObjects} does the I/O on a dedicated thread.
+ * <p>{@code ValuesDocument} and {@code ObjectsPlan} are pure. {@code ValuesObjects} is the reconciler and does the I/O.
  * The package does not depend on Services or the allocator.
  */
 @NullMarked

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.metallbj.controller.lease.Leadership;
 import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.controller.rival.OtherControllers;
 import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.run.Await;
@@ -28,6 +29,9 @@ final class Gate implements AutoCloseable {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private final BackgroundScheduler scheduler = new BackgroundScheduler((delay, task) -> {
+        var _ = timer.schedule(task, PACE.toMillis(), TimeUnit.MILLISECONDS);
+    });
     private final List<String> told = new CopyOnWriteArrayList<>();
 
     /** @param user whose rights it has; empty = the administrator's */
@@ -45,9 +49,7 @@ final class Gate implements AutoCloseable {
         new OtherControllers(
                         new OtherControllers.Own(ControllerCluster.SYSTEM, "", "", ""),
                         events,
-                        (delay, look) -> {
-                            var _ = timer.schedule(look, PACE.toMillis(), TimeUnit.MILLISECONDS);
-                        },
+                        scheduler,
                         new Leadership.Listener() {
                             @Override
                             public void begun(Term begun, Optional<String> lastWrite) {
@@ -75,6 +77,7 @@ final class Gate implements AutoCloseable {
 
     @Override
     public void close() {
+        scheduler.close();
         timer.shutdownNow();
         events.close();
         client.close();

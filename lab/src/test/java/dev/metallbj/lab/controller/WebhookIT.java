@@ -229,7 +229,20 @@ class WebhookIT {
                         .health()
                         .missing()
                         .toString()
-                        .contains("metallb-webhook-configuration does not exist"));
+                        .contains(
+                                "webhooks: ValidatingWebhookConfiguration metallb-webhook-configuration does not exist"));
+        registration.create(controller.webhookPort());
+        awaitReady(controller);
+
+        cluster.client()
+                .admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .withName("metallb-webhook-configuration")
+                .delete();
+        await(
+                "not ready after the deletion",
+                () -> !controller.health().missing().isEmpty());
         registration.create(controller.webhookPort());
         awaitReady(controller);
         assertTrue(tryPool().accepted());

@@ -24,6 +24,14 @@ public final class JsonLogging {
             "io.fabric8.kubernetes.client.informers.impl.cache.Reflector",
             "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils");
 
+    /**
+     * JOSDK warns with a stack trace about each retry, and about each cache that the operator does not wait for. The
+     * reconcilers log each cause once instead.
+     */
+    private static final List<String> ERROR_ONLY_LOGGERS = List.of(
+            "io.javaoperatorsdk.operator.processing.event.EventProcessor",
+            "io.javaoperatorsdk.operator.processing.event.source.informer.InformerWrapper");
+
     private JsonLogging() {}
 
     /** Logs to standard output at {@code level} and above. */
@@ -44,6 +52,9 @@ public final class JsonLogging {
         Level projectLevel = threshold(level);
         root.setLevel(projectLevel.isGreaterOrEqual(Level.WARN) ? projectLevel : Level.WARN);
         context.getLogger(PROJECT_LOGGER).setLevel(projectLevel);
+        for (String name : ERROR_ONLY_LOGGERS) {
+            context.getLogger(name).setLevel(projectLevel.isGreaterOrEqual(Level.ERROR) ? projectLevel : Level.ERROR);
+        }
         for (String name : DISABLED_LOGGERS) {
             context.getLogger(name).setLevel(Level.OFF);
         }
