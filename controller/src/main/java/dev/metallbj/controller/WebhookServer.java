@@ -5,7 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.certificate.CertificateRotation;
 import dev.metallbj.controller.certificate.Lifetimes;
 import dev.metallbj.controller.certificate.ServiceHost;
-import dev.metallbj.controller.webhook.Admission;
+import dev.metallbj.controller.webhook.admission.Admission;
 import dev.metallbj.controller.webhook.Conversion;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommonFlags;

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.webhook;
 
+import static dev.metallbj.controller.webhook.BadRequestException.invalidField;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -72,24 +73,24 @@ public final class Conversion {
     private static byte[] review(InputStream body) throws IOException, BadRequestException {
         Review review = ReviewBody.read(body, TYPE, "a ConversionReview");
         if (review == null || !"ConversionReview".equals(review.kind())) {
-            throw ReviewedKind.wrong("kind", review == null ? null : review.kind(), "must be ConversionReview");
+            throw invalidField("kind", review == null ? null : review.kind(), "must be ConversionReview");
         }
         String version = review.apiVersion();
         if (version == null || !REVIEW_VERSIONS.contains(version)) {
-            throw ReviewedKind.wrong(
+            throw invalidField(
                     "apiVersion",
                     version,
                     "must be apiextensions.k8s.io/v1: set conversionReviewVersions in the CustomResourceDefinition to [v1]");
         }
         Request request = review.request();
         if (request == null) {
-            throw ReviewedKind.wrong("request", null, "it must contain the objects to convert");
+            throw invalidField("request", null, "it must contain the objects to convert");
         }
         String uid = request.uid();
         if (uid == null || uid.isBlank()) {
-            throw ReviewedKind.wrong("request.uid", uid, "the API server sets one for each request");
+            throw invalidField("request.uid", uid, "the API server sets one for each request");
         }
-        return ReviewResponse.json(new ReviewWithResponse(version, "ConversionReview", convert(uid, request)));
+        return ReviewBody.encode(new ReviewWithResponse(version, "ConversionReview", convert(uid, request)));
     }
 
     private static Response convert(String uid, Request request) {
@@ -112,7 +113,7 @@ public final class Conversion {
 
     private static Response failure(String uid, String field, String value) {
         String message =
-                field + " is \"" + ReviewedKind.shortened(value) + "\"; this path converts " + KIND + " from and to "
+                field + " is \"" + BadRequestException.truncate(value) + "\"; this path converts " + KIND + " from and to "
                         + String.join(" and ", VERSIONS.stream().sorted().toList());
         return new Response(uid, new Result("Failure", message), null);
     }

@@ -1,5 +1,7 @@
 package dev.metallbj.controller.webhook;
 
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Parses a request body as a stream, so that it is never in memory as a whole. A body may have {@link #LIMIT} bytes,
  * because etcd stores objects of up to 1.5 MiB and the review of an update contains two.
  */
-final class ReviewBody {
+public final class ReviewBody {
     /** The maximum size of a body, in bytes. */
     static final int LIMIT = 3 << 20;
 
@@ -35,7 +37,8 @@ final class ReviewBody {
      */
     static final int TOKENS = 50_000;
 
-    static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+    /** The mapper for all reviews, which enforces {@link #TOKENS}. */
+    public static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxTokenCount(TOKENS)
                             .build())
@@ -54,7 +57,7 @@ final class ReviewBody {
      * @throws BadRequestException if the body is too large, is not JSON, or has a value of the wrong type
      * @throws IOException if the client has disconnected
      */
-    static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
+    public static <R> @Nullable R read(InputStream body, TypeReference<R> type, String wanted)
             throws BadRequestException, IOException {
         try {
             return JSON.readValue(new LimitedInputStream(body), type);
@@ -71,6 +74,15 @@ final class ReviewBody {
             }
             throw new BadRequestException(
                     400, "the body is not valid JSON" + position(e.getLocation()) + "; expected " + wanted);
+        }
+    }
+
+    /** Encodes the body of a response. */
+    public static byte[] encode(Object value) {
+        try {
+            return JSON.writeValueAsString(value).getBytes(StandardCharsets.UTF_8);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot write " + value, e);
         }
     }
 

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  * @param path the exact URL path
  * @param purpose a phrase for error messages, such as "IPAddressPool is validated"
  */
-record ReviewHandler(String path, String purpose, Reviewer reviewer) implements HttpHandler {
+public record ReviewHandler(String path, String purpose, Reviewer reviewer) implements HttpHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReviewHandler.class);
 
     /** Produces the response to a review. */
     @FunctionalInterface
-    interface Reviewer {
+    public interface Reviewer {
         /** Reads a JSON review and returns the JSON response. */
         byte[] review(InputStream body) throws IOException, BadRequestException, UnavailableException;
     }
@@ -83,7 +83,7 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
 
     private static void fail(HttpExchange exchange, int code, String message) throws IOException {
         ReviewBody.drain(exchange.getRequestBody());
-        respond(exchange, code, ReviewResponse.failure(code, message));
+        respond(exchange, code, encodeFailure(code, message));
     }
 
     private static void respond(HttpExchange exchange, int code, byte[] body) throws IOException {
@@ -94,4 +94,22 @@ record ReviewHandler(String path, String purpose, Reviewer reviewer) implements 
             exchange.getResponseBody().write(body);
         }
     }
+
+    /** Encodes an error with an HTTP status code. The API server shows the Status's message to the user. */
+    private static byte[] encodeFailure(int code, String message) {
+        return ReviewBody.encode(new Status("v1", "Status", "Failure", code, reason(code), message));
+    }
+
+    private static String reason(int code) {
+        return switch (code) {
+            case 404 -> "NotFound";
+            case 405 -> "MethodNotAllowed";
+            case 413 -> "RequestEntityTooLarge";
+            case 415 -> "UnsupportedMediaType";
+            case 500 -> "InternalError";
+            default -> "BadRequest";
+        };
+    }
+
+    private record Status(String apiVersion, String kind, String status, int code, String reason, String message) {}
 }

@@ -3,16 +3,17 @@ package dev.metallbj.controller.webhook;
 import java.io.Serial;
 
 /** Stored objects could not be read from the API server in time. The message names the objects and the cause. */
-final class UnavailableException extends Exception {
+public final class UnavailableException extends Exception {
     @Serial
     private static final long serialVersionUID = 1;
 
-    UnavailableException(String message, Throwable cause) {
+    /** Creates an exception whose message is shown to the user. */
+    public UnavailableException(String message, Throwable cause) {
         super(message, cause);
     }
 
     /** Returns the message, which is never null. */
-    String explanation() {
+    public String explanation() {
         return String.valueOf(getMessage());
     }
 }

@@ -1,9 +1,9 @@
 /**
- * The validating and conversion webhooks (behaviour 1; {@code admission.k8s.io/v1}).
+ * The HTTP handling that all webhooks share, and the conversion webhook for BGPPeers.
  *
- * <p>The validators and {@code PoolChangeImpact} make the decisions. {@code ReviewHandler} serves HTTP on the webhook
- * server's threads, and {@code ApiStoredObjects} reads from the API server. The package is stateless, so any replica
- * can respond. It does not depend on TLS, certificates or the port.
+ * <p>{@code ReviewHandler} runs on the webhook server's threads. The handlers are stateless, so any replica can
+ * respond. The {@code admission} package validates objects, and {@code certificate} provides the server's certificate.
+ * Those two packages do not depend on each other.
  */
 @NullMarked
 package dev.metallbj.controller.webhook;

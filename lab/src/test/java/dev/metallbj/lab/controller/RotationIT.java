@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.controller.certificate.CertificateRotation;
 import dev.metallbj.controller.certificate.Lifetimes;
 import dev.metallbj.controller.certificate.ServiceHost;
-import dev.metallbj.controller.webhook.Admission;
+import dev.metallbj.controller.webhook.admission.Admission;
 import dev.metallbj.controller.webhook.Conversion;
 import dev.metallbj.lab.controller.ApiRequests.Answer;
 import dev.metallbj.runtime.cli.Flag;

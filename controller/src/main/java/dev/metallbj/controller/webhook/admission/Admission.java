@@ -1,5 +1,9 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.UnavailableException;
+import dev.metallbj.controller.webhook.ReviewHandler;
 import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.kubernetes.model.Service;

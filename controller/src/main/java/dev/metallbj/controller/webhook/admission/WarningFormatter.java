@@ -1,4 +1,4 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
 import dev.metallbj.text.Truncation;
 import java.util.ArrayList;

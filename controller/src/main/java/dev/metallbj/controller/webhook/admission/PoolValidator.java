@@ -1,13 +1,14 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.webhook.AdmissionRequest.Item;
-import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
-import dev.metallbj.controller.webhook.PoolChangeImpact.LostIps;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
+import dev.metallbj.controller.webhook.admission.PoolChangeImpact.LostIps;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ConfigWarnings;
 import dev.metallbj.crd.IPAddressPool;

@@ -1,4 +1,6 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
+
+import dev.metallbj.controller.webhook.UnavailableException;
 
 /** Validates admission requests for one kind. Called on the webhook server's threads. */
 @FunctionalInterface

@@ -1,4 +1,4 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;

@@ -1,10 +1,13 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.UnavailableException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.webhook.AdmissionRequest.Item;
-import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.crd.bgp.BFDProfile;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
@@ -80,7 +83,7 @@ final class BgpValidator {
                 ? allowed(profile, List.of())
                 : new Decision.Denied(profile.describe()
                         + " is used by BGPPeer "
-                        + ReviewedKind.shortened(String.join(", ", users))
+                        + BadRequestException.truncate(String.join(", ", users))
                         + "; first remove spec.bfdProfile from the peer, or delete the peer");
     }
 

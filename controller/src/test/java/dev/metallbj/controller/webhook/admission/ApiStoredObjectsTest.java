@@ -1,5 +1,6 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.UnavailableException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,9 +1,9 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.webhook.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.Webhook.Answer;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.Community;

@@ -1,13 +1,13 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
-import static dev.metallbj.controller.webhook.Webhook.ADVERTISEMENTS;
+import static dev.metallbj.controller.webhook.admission.Webhook.ADVERTISEMENTS;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.controller.webhook.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.Webhook.Answer;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,15 +1,17 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.BadRequestException;
+import static dev.metallbj.controller.webhook.BadRequestException.invalidField;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.controller.webhook.AdmissionRequest.Item;
-import dev.metallbj.controller.webhook.AdmissionRequest.Operation;
-import dev.metallbj.controller.webhook.AdmissionReview.Kind;
-import dev.metallbj.controller.webhook.AdmissionReview.Metadata;
-import dev.metallbj.controller.webhook.AdmissionReview.Request;
-import dev.metallbj.controller.webhook.AdmissionReview.ReviewedObject;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
+import dev.metallbj.controller.webhook.admission.AdmissionReview.Kind;
+import dev.metallbj.controller.webhook.admission.AdmissionReview.Metadata;
+import dev.metallbj.controller.webhook.admission.AdmissionReview.Request;
+import dev.metallbj.controller.webhook.admission.AdmissionReview.ReviewedObject;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;
@@ -36,8 +38,6 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
 
     private static final String REVIEW_VERSION = "admission.k8s.io/v1";
 
-    private static final int MAX_VALUE_LENGTH = 100;
-
     /** Describes a kind that may have been stored without a schema, so that its spec can be any JSON. */
     static ReviewedKind<JsonNode> untyped(String name, String... versions) {
         return new ReviewedKind<>(name, Set.of(versions), new TypeReference<>() {});
@@ -50,10 +50,10 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
      */
     AdmissionRequest<S> check(@Nullable AdmissionReview<S> review) throws BadRequestException {
         if (review == null || !"AdmissionReview".equals(review.kind())) {
-            throw wrong("kind", review == null ? null : review.kind(), "must be AdmissionReview");
+            throw invalidField("kind", review == null ? null : review.kind(), "must be AdmissionReview");
         }
         if (!REVIEW_VERSION.equals(review.apiVersion())) {
-            throw wrong(
+            throw invalidField(
                     "apiVersion",
                     review.apiVersion(),
                     "must be " + REVIEW_VERSION
@@ -61,7 +61,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         }
         Request<S> request = review.request();
         if (request == null) {
-            throw wrong("request", null, "it must contain the object to review");
+            throw invalidField("request", null, "it must contain the object to review");
         }
         String uid = uid(request.uid());
         checkKind(request.kind());
@@ -69,10 +69,10 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
         Optional<Item<S>> object = item("request.object", request.object());
         Optional<Item<S>> before = item("request.oldObject", request.oldObject());
         if (operation != Operation.DELETE && object.isEmpty()) {
-            throw wrong("request.object", null, "it must contain the new " + name);
+            throw invalidField("request.object", null, "it must contain the new " + name);
         }
         if (operation == Operation.UPDATE && before.isEmpty()) {
-            throw wrong("request.oldObject", null, "an UPDATE must contain the old " + name);
+            throw invalidField("request.oldObject", null, "an UPDATE must contain the old " + name);
         }
         return new AdmissionRequest<>(uid, requireNonNullElse(request.namespace(), ""), operation, object, before);
     }
@@ -99,7 +99,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 && kind.version() != null
                 && versions.contains(kind.version());
         if (!right) {
-            throw wrong("request.kind", kind == null ? null : kind.toString(), wantedKind());
+            throw invalidField("request.kind", kind == null ? null : kind.toString(), wantedKind());
         }
     }
 
@@ -109,7 +109,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 return operation;
             }
         }
-        throw wrong("request.operation", text, "must be CREATE, UPDATE or DELETE");
+        throw invalidField("request.operation", text, "must be CREATE, UPDATE or DELETE");
     }
 
     private Optional<Item<S>> item(String field, @Nullable ReviewedObject<S> object) throws BadRequestException {
@@ -117,11 +117,11 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
             return Optional.empty();
         }
         if (!name.equals(object.kind())) {
-            throw wrong(field + ".kind", object.kind(), wantedKind());
+            throw invalidField(field + ".kind", object.kind(), wantedKind());
         }
         Metadata metadata = object.metadata();
         if (metadata == null) {
-            throw wrong(field + ".metadata", null, "it must contain the metadata of the " + name);
+            throw invalidField(field + ".metadata", null, "it must contain the metadata of the " + name);
         }
         return Optional.of(new Item<>(
                 nameOf(metadata),
@@ -147,14 +147,4 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 + "; correct rules or clientConfig.service.path in the ValidatingWebhookConfiguration";
     }
 
-    /** Returns the error for an invalid field. A null {@code value} means that the field is missing. */
-    static BadRequestException wrong(String field, @Nullable String value, String wanted) {
-        return new BadRequestException(
-                400, field + (value == null ? " is missing" : " is \"" + shortened(value) + "\"") + "; " + wanted);
-    }
-
-    /** Truncates a client's value for use in a message. */
-    static String shortened(String value) {
-        return Truncation.truncate(value, MAX_VALUE_LENGTH);
-    }
 }

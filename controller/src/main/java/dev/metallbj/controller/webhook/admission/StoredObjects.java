@@ -1,5 +1,6 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;

@@ -1,6 +1,6 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.AdmissionRequest.Item;
+import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.crd.MetallbResource;
 
 /** Handles the namespace of an object under review. Pure. */

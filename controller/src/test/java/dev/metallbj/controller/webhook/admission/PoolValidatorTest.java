@@ -1,14 +1,14 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
-import static dev.metallbj.controller.webhook.Webhook.POOLS;
-import static dev.metallbj.controller.webhook.Webhook.SYSTEM;
+import static dev.metallbj.controller.webhook.admission.Webhook.POOLS;
+import static dev.metallbj.controller.webhook.admission.Webhook.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.webhook.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.Webhook.Answer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

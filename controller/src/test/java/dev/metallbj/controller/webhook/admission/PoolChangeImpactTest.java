@@ -1,4 +1,4 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +7,7 @@ import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.webhook.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.Webhook.Answer;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServicePort;
 import dev.metallbj.runtime.kubernetes.model.ServiceSpec;

@@ -1,4 +1,4 @@
-package dev.metallbj.controller.webhook;
+package dev.metallbj.controller.webhook.admission;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
