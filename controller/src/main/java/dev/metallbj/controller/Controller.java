@@ -50,30 +50,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controller: gives Services of type LoadBalancer addresses. Everything is wired here, by hand.
+ * The controller, which assigns IPs to Services of type LoadBalancer. This class creates and connects all its parts.
  *
- * <p>{@link #start} returns at once; the API server may be absent and is waited for. {@link #close} ends all threads.
+ * <p>{@link #start} returns immediately, and the parts wait for the API server. {@link #close} stops all threads.
  */
 public final class Controller implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
 
-    /** The sign of life of the reconciler's thread; liveness allows 60 s. */
-    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+    /** How often the reconciler thread reports to the liveness probe, which allows 60 s. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
-    /** The process ends within 2 s of SIGTERM: this, {@link #RELEASE}, and what the operator takes to stop. */
-    private static final Duration LAST_WRITES = Duration.ofMillis(800);
+    /** This, {@link #LEASE_RELEASE_TIMEOUT} and stopping the operator must fit in the 2 s allowed after SIGTERM. */
+    private static final Duration FINAL_WRITES_TIMEOUT = Duration.ofMillis(800);
 
-    private static final Duration RELEASE = Duration.ofMillis(400);
+    private static final Duration LEASE_RELEASE_TIMEOUT = Duration.ofMillis(400);
 
-    /** The Lease, in the operator's namespace. */
-    private static final String LEASE = "metallb-controller";
+    /** The Lease in the controller's namespace. */
+    private static final String LEASE_NAME = "metallb-controller";
 
-    /** Two about each of 10,000 Services: a pool may take all their addresses away, or have none for them, at once. */
-    private static final int EVENTS_WAITING = 20_000;
+    /** Two Events for each of 10,000 Services, because one pool change can affect all of them at once. */
+    private static final int MAX_QUEUED_EVENTS = 20_000;
 
     private final Health health = new Health();
-    private final Health.Condition cachesRead = health.condition("caches", "configuration not loaded yet");
+    private final Health.Condition cachesSynced = health.condition("caches", "configuration not loaded yet");
     private final ReconcilerThread thread = new ReconcilerThread();
     private final BackgroundScheduler scheduler = new BackgroundScheduler(thread::after);
     private final HttpPort healthPort;
@@ -87,29 +87,28 @@ public final class Controller implements AutoCloseable {
     private final Leadership leadership;
     private final OperatorRun operator;
     private final Optional<MemberlistSecret> memberlistSecret;
-    private final Optional<ValuesObjects> valuesObjects;
+    private final Optional<ValuesObjects> valuesReconciler;
     private final Optional<WebhookServer> webhooks;
-    private final Optional<ServicesForWebhooks> webhooksOnly;
+    private final Optional<ServicesForWebhooks> webhookOnlyServices;
     private final Optional<StatusPagePort> statusPage;
 
     /**
-     * Wires the parts and opens the ports; nothing is read from the API server yet.
+     * Creates the parts and opens the ports, without contacting the API server.
      *
-     * @param arguments as {@link #arguments} reads them
+     * @param arguments the result of {@link #arguments}
      * @param client is closed by {@link #close}
-     * @throws UsageException when there is no namespace, or the times of leader election do not fit
-     * @throws StartupException when a port cannot be opened
+     * @throws UsageException if the namespace is unknown or the Lease durations are inconsistent
+     * @throws StartupException if a port cannot be opened
      */
     public Controller(Arguments arguments, KubernetesClient client) throws UsageException, StartupException {
         this(arguments, client, ControllerTimers.DEFAULT);
     }
 
-    /** As {@link #Controller(Arguments, KubernetesClient)}, with other delays. */
+    /** Like {@link #Controller(Arguments, KubernetesClient)}, with custom delays for tests. */
     public Controller(Arguments arguments, KubernetesClient client, ControllerTimers timers)
             throws UsageException, StartupException {
         String namespace = CommonFlags.namespace(arguments, CommonFlags.SERVICE_ACCOUNT_NAMESPACE);
-        // Before all that takes its time: with a small part of a CPU the rest is longer than the kubelet waits for the
-        // first sign of life.
+        // Open the health port first. With a low CPU limit, the rest takes longer than the liveness probe allows.
         healthPort = HealthHttp.start(arguments, health);
         Metrics metrics = new Metrics();
         metrics.withProcess("controller", version());
@@ -121,10 +120,10 @@ public final class Controller implements AutoCloseable {
                 arguments.get(CommonFlags.POD_NAME),
                 metrics,
                 Clock.systemUTC(),
-                EVENTS_WAITING);
+                MAX_QUEUED_EVENTS);
         PoolReports reports = new PoolReports(client, thread, namespace);
         ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, reports);
-        valuesObjects = valuesObjects(arguments, client, namespace);
+        valuesReconciler = newValuesReconciler(arguments, client, namespace);
         rights = new WatchRights(client);
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
@@ -148,12 +147,13 @@ public final class Controller implements AutoCloseable {
                     withoutImage.nodeChanged(change);
                 },
                 reconciler::nodes);
-        OtherControllers others = new OtherControllers(own(arguments, namespace), events, scheduler, reconciler);
+        OtherControllers conflictGuard =
+                new OtherControllers(replicaIdentity(arguments, namespace), events, scheduler, reconciler);
         leadership = new Leadership(
                 client,
-                new Leadership.Names(namespace, LEASE, identity(arguments)),
+                new Leadership.Names(namespace, LEASE_NAME, leaseIdentity(arguments)),
                 ControllerFlags.leaseSettings(arguments),
-                leading(others),
+                leaderTasks(conflictGuard),
                 health);
         operator = new OperatorRun(client, thread, reconciler, new StartObstacle(client, namespace, scheduler));
         memberlistSecret = Optional.of(arguments.get(ControllerFlags.ML_SECRET_NAME))
@@ -161,7 +161,7 @@ public final class Controller implements AutoCloseable {
                 .map(name -> new MemberlistSecret.Names(namespace, name, arguments.get(ControllerFlags.DEPLOYMENT)))
                 .map(names -> new MemberlistSecret(client, events, scheduler, names));
         WebhookMode mode = arguments.get(ControllerFlags.WEBHOOK_MODE);
-        webhooksOnly =
+        webhookOnlyServices =
                 mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new ServicesForWebhooks(client)) : Optional.empty();
         webhooks = mode == WebhookMode.DISABLED
                 ? Optional.empty()
@@ -183,11 +183,17 @@ public final class Controller implements AutoCloseable {
         statusPage = mode == WebhookMode.ONLYWEBHOOK || arguments.get(ControllerFlags.STATUS_PAGE_PORT) == 0
                 ? Optional.empty()
                 : Optional.of(new StatusPagePort(
-                        arguments, client, collector, rights, own(arguments, namespace), timers.statusPageLinger()));
+                        arguments,
+                        client,
+                        collector,
+                        rights,
+                        replicaIdentity(arguments, namespace),
+                        timers.statusPageLinger()));
     }
 
-    private Optional<ValuesObjects> valuesObjects(Arguments arguments, KubernetesClient client, String namespace) {
-        // Who never leads never applies, and would wait for ever.
+    private Optional<ValuesObjects> newValuesReconciler(
+            Arguments arguments, KubernetesClient client, String namespace) {
+        // A webhook-only controller never leads, so it would never become ready.
         boolean applies = arguments.get(ControllerFlags.WEBHOOK_MODE) != WebhookMode.ONLYWEBHOOK;
         return Optional.of(arguments.get(ControllerFlags.OBJECTS_CONFIGMAP))
                 .filter(name -> applies && !name.isEmpty())
@@ -195,55 +201,58 @@ public final class Controller implements AutoCloseable {
                         client, namespace, name, events, health.condition("values", "not applied yet")));
     }
 
-    /** What the values ask for is kept by the one that leads, also while it waits for another controller: who installs waits for those objects. */
-    private Leadership.Listener leading(Leadership.Listener others) {
+    /**
+     * Notifies the parts that run only on the leader. The chart values are applied even while a conflicting controller
+     * blocks allocation, because {@code helm install --wait} waits for their objects.
+     */
+    private Leadership.Listener leaderTasks(Leadership.Listener conflictGuard) {
         return new Leadership.Listener() {
             @Override
             public void begun(Term term, Optional<String> lastWrite) {
-                valuesObjects.ifPresent(values -> values.begun(term, lastWrite));
+                valuesReconciler.ifPresent(values -> values.begun(term, lastWrite));
                 withoutImage.begun();
-                others.begun(term, lastWrite);
+                conflictGuard.begun(term, lastWrite);
             }
 
             @Override
             public void ended(Term term) {
-                valuesObjects.ifPresent(values -> values.ended(term));
+                valuesReconciler.ifPresent(values -> values.ended(term));
                 withoutImage.ended();
-                others.ended(term);
+                conflictGuard.ended(term);
             }
         };
     }
 
-    private static OtherControllers.Own own(Arguments arguments, String namespace) {
+    private static OtherControllers.Own replicaIdentity(Arguments arguments, String namespace) {
         String pod = arguments.get(CommonFlags.POD_NAME);
         return new OtherControllers.Own(
                 namespace,
-                // Manifests that were made for MetalLB may not give the name; the kubelet does.
+                // MetalLB's manifests may not pass the Pod's name, but the kubelet sets it as the host name.
                 pod.isEmpty() ? System.getenv().getOrDefault("HOSTNAME", "") : pod,
                 arguments.get(ControllerFlags.DEPLOYMENT),
                 arguments.get(CommonFlags.LB_CLASS));
     }
 
-    /** A Pod's name stays when its container is restarted, and no two Pods share one. */
-    private static String identity(Arguments arguments) {
+    /** Returns this replica's identity in the Lease. A Pod's name is unique and survives a container restart. */
+    private static String leaseIdentity(Arguments arguments) {
         String pod = arguments.get(CommonFlags.POD_NAME);
-        return pod.isEmpty() ? LEASE + "-" + UUID.randomUUID() : pod;
+        return pod.isEmpty() ? LEASE_NAME + "-" + UUID.randomUUID() : pod;
     }
 
-    /** All as last seen. */
+    /** Returns the cached Services. */
     private List<Service> services() {
-        return webhooksOnly.map(ServicesForWebhooks::all).orElseGet(reconciler::services);
+        return webhookOnlyServices.map(ServicesForWebhooks::all).orElseGet(reconciler::services);
     }
 
-    /** Runs the program; the process ends with what it returns. */
+    /** Runs the controller until the process is terminated. */
     public static void main(String[] args) {
         System.exit(ControllerFlags.commandLine().run(args, System.getenv(), System.out, System.err, Controller::run));
     }
 
     /**
-     * Reads a command line, for those who run a controller inside another process.
+     * Parses a command line, for callers that embed a controller in another process.
      *
-     * @throws UsageException for an unknown flag or a bad value
+     * @throws UsageException for an unknown flag or an invalid value
      */
     public static Arguments arguments(List<String> args, Map<String, String> environment) throws UsageException {
         return ControllerFlags.commandLine().parse(args, environment);
@@ -258,7 +267,7 @@ public final class Controller implements AutoCloseable {
                         () -> {
                             controller.close();
                             terminated.countDown();
-                            // Without this the JVM would report the signal: 143 instead of 0.
+                            // Exit with 0. After SIGTERM, the JVM would otherwise exit with 143.
                             Runtime.getRuntime().halt(CommandLine.OK);
                         },
                         "shutdown"));
@@ -266,7 +275,7 @@ public final class Controller implements AutoCloseable {
         controller.start();
         try {
             terminated.await();
-        } catch (InterruptedException unexpected) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         return CommandLine.OK;
@@ -289,78 +298,73 @@ public final class Controller implements AutoCloseable {
         return version == null ? "development" : version;
     }
 
-    /** Begins to watch; returns at once, whether there is an API server or not. */
+    /** Starts the watches and returns without waiting for the API server. */
     public void start() {
         webhooks.ifPresent(WebhookServer::start);
         nodes.start(rights);
-        if (webhooksOnly.isPresent()) {
-            webhooksOnly.get().start(cachesRead::holds);
+        if (webhookOnlyServices.isPresent()) {
+            webhookOnlyServices.get().start(cachesSynced::holds);
             return;
         }
         speakers.start(rights, reconciler::speakerChanged);
         Health.Loop loop = health.loop("reconciler");
         HeapAfterBurst heap = new HeapAfterBurst();
-        thread.every(HEARTBEAT, () -> {
+        thread.every(HEARTBEAT_INTERVAL, () -> {
             loop.turned();
             heap.look();
         });
         operator.start(() -> reconciler.begin(() -> {
-            cachesRead.holds();
+            cachesSynced.holds();
             leadership.start();
         }));
         memberlistSecret.ifPresent(MemberlistSecret::start);
-        valuesObjects.ifPresent(ValuesObjects::start);
+        valuesReconciler.ifPresent(ValuesObjects::start);
     }
 
-    /** What the probes report. */
+    /** Returns the state that the liveness and readiness probes report. */
     public Health health() {
         return health;
     }
 
-    /** Whether it is the one of several controllers that decides about Services now. */
+    /** Returns whether this replica is the leader and assigns IPs. */
     public boolean leads() {
         return reconciler.leads();
     }
 
-    /** The TCP port of the metrics; 0 = off. */
+    /** Returns the metrics port, or 0 if it is disabled. */
     public int metricsPort() {
         return metricsPort.port();
     }
 
-    /** The TCP port of the webhooks; 0 = off. */
+    /** Returns the webhook port, or 0 if it is disabled. */
     public int webhookPort() {
         return webhooks.map(WebhookServer::port).orElse(0);
     }
 
-    /** The TCP port of the status page, on loopback; 0 = off. */
-    public int statusPagePort() {
-        return statusPage.map(StatusPagePort::port).orElse(0);
-    }
-
-    /** Whether more is watched than addresses need, because somebody looks at the status page or has just looked. */
+    /** Returns whether the status page's on-demand watches are open. */
     public boolean isLookedAt() {
         return statusPage.filter(StatusPagePort::isWatching).isPresent();
     }
 
-    /** Steps down, finishes the writes under way, gives the Lease back and ends, within 2 s. */
+    /** Steps down, finishes the writes in flight, releases the Lease and stops, all within 2 s. */
     @Override
     public void close() {
-        cachesRead.fails("stopping");
+        cachesSynced.fails("stopping");
         statusPage.ifPresent(StatusPagePort::close);
         rights.close();
         nodes.close();
         speakers.close();
-        valuesObjects.ifPresent(ValuesObjects::close);
-        webhooksOnly.ifPresent(ServicesForWebhooks::close);
+        valuesReconciler.ifPresent(ValuesObjects::close);
+        webhookOnlyServices.ifPresent(ServicesForWebhooks::close);
         leadership.stepDown();
         scheduler.close();
         try {
-            boolean finished = reconciler.finish(LAST_WRITES);
-            leadership.close(finished, RELEASE);
-        } catch (InterruptedException cutShort) {
+            boolean finished = reconciler.finish(FINAL_WRITES_TIMEOUT);
+            leadership.close(finished, LEASE_RELEASE_TIMEOUT);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // Before the client, or each Event that waits would fail once more and be complained about.
+        // Close the recorder before the client. Otherwise each queued Event would fail and log a warning.
         events.close();
         operator.close();
         webhooks.ifPresent(WebhookServer::close);

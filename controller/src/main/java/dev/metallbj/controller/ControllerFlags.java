@@ -16,11 +16,11 @@ final class ControllerFlags {
 
     /** The values of {@code --webhook-mode}. */
     enum WebhookMode {
-        /** Controller and webhooks. */
+        /** Assign IPs and serve the webhooks. */
         ENABLED,
-        /** No webhooks. */
+        /** Only assign IPs. */
         DISABLED,
-        /** Webhooks, and no Service is touched. */
+        /** Only serve the webhooks. */
         ONLYWEBHOOK
     }
 
@@ -119,7 +119,7 @@ final class ControllerFlags {
 
     private ControllerFlags() {}
 
-    /** @throws UsageException when the three times do not fit together */
+    /** Returns the Lease settings, or throws {@link UsageException} if the durations are inconsistent. */
     static LeaseSettings leaseSettings(Arguments arguments) throws UsageException {
         Duration duration = arguments.get(LEASE_DURATION);
         Duration deadline = arguments.get(LEASE_RENEW_DEADLINE);
@@ -143,7 +143,7 @@ final class ControllerFlags {
         return flag.type().printer().apply(value);
     }
 
-    /** The whole command line of the controller. */
+    /** Returns the controller's command line, including the common flags. */
     static CommandLine commandLine() {
         List<Flag<?>> flags = new ArrayList<>(CommonFlags.ALL);
         flags.addAll(List.of(

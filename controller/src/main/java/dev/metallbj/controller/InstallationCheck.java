@@ -5,6 +5,7 @@ import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,71 +16,70 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code helm test} runs, in a Pod of its own: every Pod of the installation says that it is ready, and shows its metrics. Exits with 0, or after
- * a minute with 1 and what is missing, one line each.
+ * The check that {@code helm test} runs in its own Pod: every Pod of the installation must be ready and serve metrics.
+ * It exits with 0 on success. After a minute, it prints one line per problem and exits with 1.
  */
 public final class InstallationCheck {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
-    private static final Duration ANSWER = Duration.ofSeconds(5);
-    /** Both programs have it. */
-    private static final String SERIES = "metallb_k8s_client_config_loaded_bool";
-
-    private static final int OK = 200;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    /** A metric that both components export. */
+    private static final String COMMON_METRIC = "metallb_k8s_client_config_loaded_bool";
 
     private InstallationCheck() {}
 
     /**
-     * Runs the program.
+     * Runs the check.
      *
-     * @param arguments namespace, label selector of the Pods, port of the metrics (0 = not asked)
+     * @param arguments the namespace, the Pods' label selector, and the metrics port or 0 to skip the metrics
      */
     public static void main(String[] arguments) throws StartupException, InterruptedException {
         if (arguments.length != 3) {
             System.err.println("usage: InstallationCheck NAMESPACE SELECTOR METRICS-PORT");
             System.exit(2);
         }
-        long end = System.nanoTime() + LIMIT.toNanos();
-        List<String> missing;
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        List<String> problems;
         try (KubernetesClient client = Clients.connect("metallb-check");
-                HttpClient http = HttpClient.newBuilder().connectTimeout(ANSWER).build()) {
-            missing = missing(client, http, arguments);
-            while (!missing.isEmpty() && System.nanoTime() < end) {
-                Thread.sleep(PAUSE);
-                missing = missing(client, http, arguments);
+                HttpClient http =
+                        HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build()) {
+            problems = findProblems(client, http, arguments);
+            while (!problems.isEmpty() && System.nanoTime() < deadline) {
+                Thread.sleep(RETRY_INTERVAL);
+                problems = findProblems(client, http, arguments);
             }
         }
-        missing.forEach(System.out::println);
-        System.exit(missing.isEmpty() ? 0 : 1);
+        problems.forEach(System.out::println);
+        System.exit(problems.isEmpty() ? 0 : 1);
     }
 
-    private static List<String> missing(KubernetesClient client, HttpClient http, String[] arguments)
+    private static List<String> findProblems(KubernetesClient client, HttpClient http, String[] arguments)
             throws InterruptedException {
-        // Whether each is ready is asked of the kubelet, by the API: a speaker answers its probes only to its own node.
+        // Read readiness from the API, because a speaker's probes are reachable only from its own node.
         List<GenericKubernetesResource> pods = client.genericKubernetesResources("v1", "Pod")
                 .inNamespace(arguments[0])
                 .withLabelSelector(arguments[1])
                 .list()
                 .getItems();
-        List<String> missing = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         if (pods.isEmpty()) {
-            missing.add("no Pod in the namespace " + arguments[0] + " has the labels " + arguments[1]);
+            problems.add("no Pod in the namespace " + arguments[0] + " has the labels " + arguments[1]);
         }
         for (GenericKubernetesResource pod : pods) {
             String name = pod.getMetadata().getName();
             if (!isReady(pod)) {
-                missing.add("Pod " + name + " is not ready: kubectl -n " + arguments[0] + " describe pod " + name);
+                problems.add("Pod " + name + " is not ready: kubectl -n " + arguments[0] + " describe pod " + name);
             } else if (!arguments[2].equals("0")) {
                 String ip = String.valueOf(pod.<Object>get("status", "podIP"));
-                ask(
+                checkMetrics(
                         http,
                         name,
                         "http://" + (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + arguments[2] + "/metrics",
-                        missing);
+                        problems);
             }
         }
-        return missing;
+        return problems;
     }
 
     private static boolean isReady(GenericKubernetesResource pod) {
@@ -90,23 +90,27 @@ public final class InstallationCheck {
                                 && "True".equals(condition.get("status")));
     }
 
-    private static void ask(HttpClient http, String pod, String url, List<String> missing) throws InterruptedException {
+    private static void checkMetrics(HttpClient http, String pod, String url, List<String> problems)
+            throws InterruptedException {
         try {
-            HttpResponse<String> answer = http.send(
-                    HttpRequest.newBuilder(URI.create(url)).timeout(ANSWER).build(),
+            HttpResponse<String> response = http.send(
+                    HttpRequest.newBuilder(URI.create(url))
+                            .timeout(REQUEST_TIMEOUT)
+                            .build(),
                     HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() != OK || !answer.body().contains(SERIES)) {
-                missing.add("Pod "
+            if (response.statusCode() != HttpURLConnection.HTTP_OK
+                    || !response.body().contains(COMMON_METRIC)) {
+                problems.add("Pod "
                         + pod
                         + ": "
                         + url
                         + " returned "
-                        + answer.statusCode()
+                        + response.statusCode()
                         + ": "
-                        + answer.body().lines().limit(3).toList());
+                        + response.body().lines().limit(3).toList());
             }
-        } catch (IOException failed) {
-            missing.add("Pod " + pod + ": " + url + ": " + failed);
+        } catch (IOException e) {
+            problems.add("Pod " + pod + ": " + url + ": " + e);
         }
     }
 }

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The Services as a controller sees them that does nothing but answer webhooks: they are read, and none is touched. */
+/** Caches Services for the webhooks' warnings in {@code onlywebhook} mode, where no reconciler watches them. */
 final class ServicesForWebhooks implements AutoCloseable {
 
     private final Informers informers;
@@ -19,12 +19,12 @@ final class ServicesForWebhooks implements AutoCloseable {
         services = informers.add(Selection.everywhere(Service.class), change -> {});
     }
 
-    /** Begins to watch; returns at once. {@code read} is called when all have been read once; it must not block. */
-    void start(Runnable read) {
-        informers.start(read);
+    /** Starts the watch and returns immediately. {@code synced} runs after the first list and must not block. */
+    void start(Runnable synced) {
+        informers.start(synced);
     }
 
-    /** All as last seen; none before they are read. Any thread. */
+    /** Returns the cached Services, or none before the cache is synced. Thread-safe. */
     List<Service> all() {
         List<Service> all = new ArrayList<>(services.size());
         services.forEach(all::add);

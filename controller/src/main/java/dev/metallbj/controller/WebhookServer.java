@@ -5,8 +5,8 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.certificate.CertificateRotation;
 import dev.metallbj.controller.certificate.Lifetimes;
 import dev.metallbj.controller.certificate.ServiceHost;
-import dev.metallbj.controller.webhook.admission.Admission;
 import dev.metallbj.controller.webhook.Conversion;
+import dev.metallbj.controller.webhook.admission.Admission;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.StartupException;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The port on which the API server calls, and the certificate it answers with. */
+/** Serves the webhooks over HTTPS, and runs the rotation of the server's certificate. */
 final class WebhookServer implements AutoCloseable {
 
     private final HttpPort port;
@@ -37,13 +37,13 @@ final class WebhookServer implements AutoCloseable {
     }
 
     /**
-     * Opens the port; with certificates of our own it answers when {@link #start} has got one.
+     * Opens the port. Unless rotation is disabled, handshakes fail until {@link #start} has obtained a certificate.
      *
-     * @param namespace the operator's
-     * @param services all Services as last seen; called on the port's threads
-     * @param nodes the addresses of nodes, each with the name of one; called on the port's threads
-     * @throws UsageException when a {@code --tls-...} flag names something that does not exist
-     * @throws StartupException when the port cannot be had, or the certificate of {@code --cert-dir} cannot be read
+     * @param namespace the controller's namespace
+     * @param services the cached Services; called on the server's threads
+     * @param nodes maps each node address to a node's name; called on the server's threads
+     * @throws UsageException if a {@code --tls-*} flag has an unknown value
+     * @throws StartupException if the port cannot be opened or the certificate in {@code --cert-dir} cannot be read
      */
     static WebhookServer open(
             Arguments arguments,
@@ -58,7 +58,7 @@ final class WebhookServer implements AutoCloseable {
                 new Admission(client, namespace, arguments.get(CommonFlags.LB_CLASS), services, nodes).handlers());
         handlers.put(Conversion.PATH, Conversion.handler());
         if (arguments.get(ControllerFlags.DISABLE_CERT_ROTATION)) {
-            // Whoever keeps the certificate also tells the API server whom to trust.
+            // The tool that provides the certificate must also maintain the CA bundles.
             ServerTls tls = ServerTls.of(Path.of(arguments.get(ControllerFlags.CERT_DIR)), settings);
             return new WebhookServer(open(arguments, handlers, tls), Optional.empty());
         }
@@ -79,12 +79,12 @@ final class WebhookServer implements AutoCloseable {
         return HttpPort.openForPosts(ControllerFlags.WEBHOOK_PORT, number, handlers, tls);
     }
 
-    /** Begins to look after the certificate; returns at once. */
+    /** Starts the certificate rotation and returns immediately. */
     void start() {
-        rotation.ifPresent(keeper -> keeper.start(port.port()));
+        rotation.ifPresent(reconciler -> reconciler.start(port.port()));
     }
 
-    /** The TCP port. */
+    /** Returns the TCP port. */
     int port() {
         return port.port();
     }

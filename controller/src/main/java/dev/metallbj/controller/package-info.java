@@ -1,8 +1,8 @@
 /**
- * The controller program.
+ * The controller's command line, startup, shutdown and wiring (behaviour 8).
  *
- * <p>Owns: the command line, the wiring of all parts by hand, start and end of the process. Must not know how anything is decided; that is in
- * {@code allocator} and {@code service} (Services) and {@code pool} (configuration). Source: behaviour 8.
+ * <p>This package makes no decisions. Each feature has its own package below this one, and none of them depends on this
+ * package.
  */
 @NullMarked
 package dev.metallbj.controller;

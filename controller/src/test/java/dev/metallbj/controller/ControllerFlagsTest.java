@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ControllerFlagsTest {
 
-    /** As charts of the original start it. */
+    /** Uses the arguments and environment that MetalLB's chart renders. */
     @Test
-    void theOriginalsCommandLineIsAccepted() throws UsageException {
+    void acceptsMetalLbsCommandLine() throws UsageException {
         Arguments arguments = Controller.arguments(
                 List.of(
                         "--port=7472",
@@ -44,7 +44,7 @@ class ControllerFlagsTest {
     }
 
     @Test
-    void defaultsAreTheOriginals() throws UsageException {
+    void defaultsMatchMetalLb() throws UsageException {
         Arguments arguments = Controller.arguments(List.of(), Map.of());
 
         assertEquals(7472, arguments.get(CommonFlags.PORT));
@@ -58,7 +58,7 @@ class ControllerFlagsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--no-such-flag", "--port=x", "--port=70000", "--webhook-mode=perhaps", "--log-level=loud"})
-    void whatIsWrongIsNamed(String flag) {
+    void errorNamesTheInvalidFlag(String flag) {
         UsageException wrong = assertThrows(UsageException.class, () -> Controller.arguments(List.of(flag), Map.of()));
 
         String name = flag.contains("=") ? flag.substring(0, flag.indexOf('=')) : flag;
@@ -66,7 +66,7 @@ class ControllerFlagsTest {
     }
 
     @Test
-    void timesOfTheLeaseHaveToFit() throws UsageException {
+    void rejectsInconsistentLeaseDurations() throws UsageException {
         assertEquals(LeaseSettings.DEFAULT, ControllerFlags.leaseSettings(Controller.arguments(List.of(), Map.of())));
         Arguments chosen = Controller.arguments(
                 List.of("--lease-duration=1m", "--lease-renew-deadline=40s", "--lease-retry-period=1500ms"), Map.of());
@@ -75,11 +75,11 @@ class ControllerFlagsTest {
                 ControllerFlags.leaseSettings(chosen));
 
         Arguments wrong = Controller.arguments(List.of("--lease-duration=8s"), Map.of());
-        UsageException refused = assertThrows(UsageException.class, () -> ControllerFlags.leaseSettings(wrong));
+        UsageException error = assertThrows(UsageException.class, () -> ControllerFlags.leaseSettings(wrong));
         assertEquals(
                 "--lease-duration=8s --lease-renew-deadline=10s --lease-retry-period=2s are inconsistent:"
                         + " duration > deadline > period > 0 must hold with gaps of at least 100ms, and the duration"
                         + " must not exceed 1h; for example, use 15s, 10s and 2s",
-                refused.getMessage());
+                error.getMessage());
     }
 }

@@ -3,7 +3,7 @@ package dev.metallbj.controller;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts where a test does not compare because we differ on purpose (behaviour 12). */
+/** Counts the vector comparisons that a test skips because of an intended difference from MetalLB (behaviour 12). */
 public final class SkippedRules {
     private final String file;
     private final Map<String, Integer> counts = new TreeMap<>();

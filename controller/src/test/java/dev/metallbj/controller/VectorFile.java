@@ -27,14 +27,14 @@ public final class VectorFile {
 
     private VectorFile() {}
 
-    /** A whole file; the calling test is skipped, saying why, where there is none. */
+    /** Returns a file's content, or skips the calling test if the file is missing. */
     public static String text(String name) throws IOException {
         Path file = locate(name);
         assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         return Files.readString(file);
     }
 
-    /** The members of one list of a file, never empty. */
+    /** Returns the elements of a top-level array, which must not be empty. */
     public static List<JsonNode> list(String name, String member) throws IOException {
         List<JsonNode> list = new ArrayList<>();
         new ObjectMapper().readTree(text(name)).path(member).forEach(list::add);
@@ -42,7 +42,7 @@ public final class VectorFile {
         return list;
     }
 
-    /** The pools of a step, or nothing when they are no configuration. */
+    /** Returns a step's pools, or empty if they are not a valid configuration. */
     public static Optional<List<Pool>> pools(JsonNode step) {
         List<IPAddressPool> resources = new ArrayList<>();
         for (JsonNode pool : step.path("pools")) {

@@ -1,5 +1,6 @@
 package dev.metallbj.lab;
 
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -58,6 +59,10 @@ class ArchitectureTest {
         "dev.metallbj.speaker.memberlist.meta..",
     };
 
+    /** The pure packages, and the one pure class among the Kubernetes helpers. */
+    private static final DescribedPredicate<JavaClass> PURE_CODE =
+            resideInAnyPackage(PURE).or(JavaClass.Predicates.equivalentTo(ResourceVersions.class));
+
     /** These classes are plain values unless they resolve names, which {@link #pureCodeReadsNoClock} forbids. */
     private static final Set<String> IP_ADDRESSES = Set.of("InetAddress", "Inet4Address", "UnknownHostException");
 
@@ -66,8 +71,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule pureCodeDoesNoIo = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE_CODE)
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                     "io..",
@@ -81,7 +85,7 @@ class ArchitectureTest {
                     "java.util.concurrent..",
                     "java.util.logging..",
                     "dev.metallbj.runtime..",
-                    "dev.metallbj.crd.."))
+                    "dev.metallbj.crd..").and(DescribedPredicate.not(PURE_CODE)))
             .orShould()
             .dependOnClassesThat(DescribedPredicate.describe(
                     "are streams and files",
@@ -99,7 +103,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule pureCodeReadsNoClock =
-            noClasses().that().resideInAnyPackage(PURE).should().accessTargetWhere(readsTheClockOrTheEnvironment());
+            noClasses().that(PURE_CODE).should().accessTargetWhere(readsTheClockOrTheEnvironment());
 
     @ArchTest
     static final ArchRule dependenciesGoOneWay = layeredArchitecture()
@@ -136,8 +140,38 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer();
 
     @ArchTest
-    static final ArchRule servicePackagesHaveNoCycles =
-            slices().matching("dev.metallbj.controller.service.(*)..").should().beFreeOfCycles();
+    static final ArchRule controllerPackagesHaveNoCycles =
+            slices().matching("dev.metallbj.controller.(**)").should().beFreeOfCycles();
+
+    /** Here a feature and its subpackages count as one. */
+    @ArchTest
+    static final ArchRule controllerFeaturesHaveNoCycles =
+            slices().matching("dev.metallbj.controller.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule controllerFeaturesDoNotUseTheWiring = noClasses()
+            .that()
+            .resideInAPackage("dev.metallbj.controller.*..")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.metallbj.controller"));
+
+    /** IP assignment works without the features around it. */
+    @ArchTest
+    static final ArchRule assignmentDoesNotUseOptionalFeatures = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dev.metallbj.controller.allocator..",
+                    "dev.metallbj.controller.service..",
+                    "dev.metallbj.controller.home..",
+                    "dev.metallbj.controller.lease..",
+                    "dev.metallbj.controller.operator..")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(
+                    "dev.metallbj.controller.webhook..",
+                    "dev.metallbj.controller.rival..",
+                    "dev.metallbj.controller.secret..",
+                    "dev.metallbj.controller.values..",
+                    "dev.metallbj.controller.status.."));
 
     /** memberlist is an independent library. */
     @ArchTest

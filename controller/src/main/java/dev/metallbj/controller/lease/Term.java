@@ -1,6 +1,7 @@
 package dev.metallbj.controller.lease;
 
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.report.Licence;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -68,11 +69,8 @@ public final class Term implements Licence {
 
     /** Records a write to a Service. The next leader waits until its cache contains the latest one. */
     public void wroteService(String resourceVersion) {
-        try {
-            lastWrite.accumulateAndGet(Long.parseLong(resourceVersion), Math::max);
-        } catch (NumberFormatException e) {
-            // The next leader cannot wait for a resourceVersion that it cannot compare.
-        }
+        // A resourceVersion that is not a number counts as 0, because the next leader could not wait for it.
+        lastWrite.accumulateAndGet(ResourceVersions.number(resourceVersion), Math::max);
     }
 
     /** Returns the highest resourceVersion passed to {@link #wroteService}, if any. */

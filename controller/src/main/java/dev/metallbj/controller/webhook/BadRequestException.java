@@ -1,7 +1,8 @@
 package dev.metallbj.controller.webhook;
 
-import org.jspecify.annotations.Nullable;
+import dev.metallbj.text.Truncation;
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP request is malformed. The message names the problem and the expected value. */
 public final class BadRequestException extends Exception {

@@ -112,9 +112,9 @@ public final class Conversion {
     }
 
     private static Response failure(String uid, String field, String value) {
-        String message =
-                field + " is \"" + BadRequestException.truncate(value) + "\"; this path converts " + KIND + " from and to "
-                        + String.join(" and ", VERSIONS.stream().sorted().toList());
+        String message = field + " is \"" + BadRequestException.truncate(value) + "\"; this path converts " + KIND
+                + " from and to "
+                + String.join(" and ", VERSIONS.stream().sorted().toList());
         return new Response(uid, new Result("Failure", message), null);
     }
 }

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.lease.state;
 
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -129,7 +130,8 @@ public final class LeaseMachine {
         expire(now);
         nextRequestAt = requestStartedAt + settings.retryPeriod().toNanos();
         if (noticedSinceStart
-                && ObservedLease.isNewer(version, response.resourceVersion()).orElse(true)) {
+                && (!areComparable(version, response.resourceVersion())
+                        || ResourceVersions.isNewer(version, response.resourceVersion()))) {
             upToDate = false; // The Lease has changed since, or the versions cannot be compared.
             return;
         }
@@ -188,13 +190,13 @@ public final class LeaseMachine {
         return lease.filter(seen -> seen.record().holder().equals(identity));
     }
 
+    private static boolean areComparable(String resourceVersion, String other) {
+        return ResourceVersions.number(resourceVersion) > 0 && ResourceVersions.number(other) > 0;
+    }
+
     private boolean acceptVersion(String resourceVersion) {
-        Optional<Boolean> newer =
-                version.isEmpty() ? Optional.of(true) : ObservedLease.isNewer(resourceVersion, version);
-        if (newer.isEmpty()) {
-            upToDate = false;
-        }
-        if (!newer.orElse(false)) {
+        if (!version.isEmpty() && !ResourceVersions.isNewer(resourceVersion, version)) {
+            upToDate &= areComparable(resourceVersion, version);
             return false;
         }
         version = resourceVersion;

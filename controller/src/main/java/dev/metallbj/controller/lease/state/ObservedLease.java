@@ -9,14 +9,4 @@ import java.util.Optional;
  * @param record the Lease's spec
  * @param lastWrite the highest resourceVersion of a Service that a leader has recorded in the Lease, if any
  */
-public record ObservedLease(String resourceVersion, LeaseRecord record, Optional<String> lastWrite) {
-
-    /** Returns whether {@code version} is newer than {@code other}, or empty if they are not numeric. */
-    static Optional<Boolean> isNewer(String version, String other) {
-        try {
-            return Optional.of(Long.parseLong(version) > Long.parseLong(other));
-        } catch (NumberFormatException e) {
-            return Optional.empty();
-        }
-    }
-}
+public record ObservedLease(String resourceVersion, LeaseRecord record, Optional<String> lastWrite) {}

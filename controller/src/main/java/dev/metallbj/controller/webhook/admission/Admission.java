@@ -1,11 +1,11 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.ReviewBody;
-import dev.metallbj.controller.webhook.BadRequestException;
-import dev.metallbj.controller.webhook.UnavailableException;
-import dev.metallbj.controller.webhook.ReviewHandler;
 import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.ReviewHandler;
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

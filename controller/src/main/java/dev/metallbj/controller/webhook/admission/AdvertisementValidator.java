@@ -1,7 +1,7 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ConfigWarnings;

@@ -1,8 +1,8 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.UnavailableException;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;

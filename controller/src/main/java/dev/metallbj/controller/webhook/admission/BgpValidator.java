@@ -1,11 +1,11 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.ReviewBody;
-import dev.metallbj.controller.webhook.BadRequestException;
-import dev.metallbj.controller.webhook.UnavailableException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.Pool;
+import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.crd.MetallbResource;

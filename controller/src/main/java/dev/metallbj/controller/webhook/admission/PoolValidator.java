@@ -1,11 +1,11 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.controller.webhook.admission.PoolChangeImpact.LostIps;

@@ -1,9 +1,7 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.ReviewBody;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.nio.charset.StandardCharsets;
+import dev.metallbj.controller.webhook.ReviewBody;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,5 +32,4 @@ final class ReviewResponse {
         };
         return ReviewBody.encode(new Review("admission.k8s.io/v1", "AdmissionReview", response));
     }
-
 }

@@ -1,11 +1,11 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.BadRequestException;
 import static dev.metallbj.controller.webhook.BadRequestException.invalidField;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.controller.webhook.BadRequestException;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
 import dev.metallbj.controller.webhook.admission.AdmissionReview.Kind;
@@ -15,7 +15,6 @@ import dev.metallbj.controller.webhook.admission.AdmissionReview.ReviewedObject;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;
-import dev.metallbj.text.Truncation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,5 +145,4 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 + name
                 + "; correct rules or clientConfig.service.path in the ValidatingWebhookConfiguration";
     }
-
 }

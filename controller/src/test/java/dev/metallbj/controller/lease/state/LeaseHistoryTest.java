@@ -33,7 +33,7 @@ class LeaseHistoryTest {
         int total = 0;
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
-            trouble(LENGTH, true);
+            injectFaults(LENGTH, true);
             heal();
             assertEquals(1, world.licensed(), "seed " + seed + ": who leads in a good world");
             total += changes;
@@ -47,9 +47,9 @@ class LeaseHistoryTest {
         for (long seed = 1; seed <= HISTORIES; seed++) {
             begin(seed);
             for (int deletion = 0; deletion < 3; deletion++) {
-                pauseSome();
+                pauseRandomReplicas();
                 world.delete();
-                trouble(100 * SECONDS, false);
+                injectFaults(100 * SECONDS, false);
                 heal();
                 assertEquals(1, world.licensed(), "seed " + seed);
             }
@@ -84,7 +84,7 @@ class LeaseHistoryTest {
         assertEquals(1, world.licensed(), "seed " + seed + ": who leads at the start");
     }
 
-    private void trouble(long nanos, boolean ends) {
+    private void injectFaults(long nanos, boolean ends) {
         world.trouble = world.random.nextDouble();
         long end = world.now() + nanos;
         while (world.now() < end) {
@@ -96,12 +96,12 @@ class LeaseHistoryTest {
             } else if (what == 4) {
                 world.trouble = world.random.nextBoolean() ? 0 : world.random.nextDouble();
             } else if (ends) {
-                endOrBegin(one, what);
+                stopOrRestart(one, what);
             }
         }
     }
 
-    private void pauseSome() {
+    private void pauseRandomReplicas() {
         for (SimulatedReplica one : world.replicas) {
             if (world.random.nextInt(3) == 0) {
                 one.pause((long) (world.random.nextDouble() * 40 * SECONDS));
@@ -109,7 +109,7 @@ class LeaseHistoryTest {
         }
     }
 
-    private void endOrBegin(SimulatedReplica one, int what) {
+    private void stopOrRestart(SimulatedReplica one, int what) {
         if (!one.isRunning()) {
             String name = what < 8 ? one.identity() : one.identity() + "'";
             one.restart(name);

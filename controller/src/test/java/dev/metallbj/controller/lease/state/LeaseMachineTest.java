@@ -105,7 +105,7 @@ class LeaseMachineTest {
         lead(0);
         assertInstanceOf(Step.Write.class, machine.next(at(2000)));
         machine.written(seen(11, ours("t2")).orElseThrow(), at(12500));
-        assertFalse(machine.leads(), "the answer came when the deadline had passed");
+        assertFalse(machine.leads(), "the response came when the deadline had passed");
     }
 
     @Test
@@ -247,9 +247,9 @@ class LeaseMachineTest {
         assertEquals(new Step.Read(), machine.next(at(time)));
     }
 
-    private void poll(long time, Optional<ObservedLease> answer) {
+    private void poll(long time, Optional<ObservedLease> response) {
         reads(time);
-        machine.read(answer, at(time));
+        machine.read(response, at(time));
     }
 
     private void waits(long time, long millis) {

@@ -87,19 +87,19 @@ final class SimulatedApiServer {
         return (long) ((0.2 + random.nextDouble() * 10) * MILLIS);
     }
 
-    void read(Consumer<Optional<ObservedLease>> answer) {
+    void read(Consumer<Optional<ObservedLease>> response) {
         Optional<ObservedLease> read = lease;
-        send(() -> answer.accept(read));
+        send(() -> response.accept(read));
     }
 
     /** Writes the Lease if it is unchanged. An empty response means a conflict. */
-    void write(Optional<ObservedLease> before, LeaseRecord record, Consumer<Optional<ObservedLease>> answer) {
+    void write(Optional<ObservedLease> before, LeaseRecord record, Consumer<Optional<ObservedLease>> response) {
         Optional<ObservedLease> after = Optional.empty();
         if (before.map(ObservedLease::resourceVersion).equals(lease.map(ObservedLease::resourceVersion))) {
             after = change(Optional.of(record));
         }
         Optional<ObservedLease> result = after;
-        send(() -> answer.accept(result));
+        send(() -> response.accept(result));
     }
 
     /** Simulates a user who deletes the Lease. */

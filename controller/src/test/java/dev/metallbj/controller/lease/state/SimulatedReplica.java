@@ -17,7 +17,7 @@ final class SimulatedReplica {
     private boolean running = true;
     // Responses to a previous process must be ignored.
     private int life;
-    private int turn;
+    private int runOnce;
     private int request;
     private boolean paused;
     private final List<Runnable> deferred = new ArrayList<>();
@@ -30,7 +30,7 @@ final class SimulatedReplica {
         this.rate = 1 + (world.random.nextDouble() - 0.5) / 1000;
         this.machine = new LeaseMachine(identity, SimulatedApiServer.SETTINGS, clock());
         world.replicas.add(this);
-        world.after(0, this::turn);
+        world.after(0, this::runOnce);
     }
 
     String identity() {
@@ -83,7 +83,7 @@ final class SimulatedReplica {
         running = true;
         identity = name;
         machine = new LeaseMachine(identity, SimulatedApiServer.SETTINGS, clock());
-        turn();
+        runOnce();
     }
 
     /** Simulates SIGTERM: steps down and then releases the Lease. */
@@ -92,30 +92,30 @@ final class SimulatedReplica {
         Optional<ObservedLease> ours = machine.ours();
         crash();
         ours.ifPresent(seen ->
-                world.send(() -> world.write(Optional.of(seen), seen.record().released(timeText()), answer -> {})));
+                world.send(() -> world.write(Optional.of(seen), seen.record().released(timeText()), response -> {})));
     }
 
     void watched(String version, Optional<ObservedLease> state) {
-        inTheProcess(() -> {
+        runInProcess(() -> {
             state.ifPresentOrElse(seen -> machine.noticed(seen, clock()), () -> machine.vanished(version, clock()));
-            turn();
+            runOnce();
         });
     }
 
-    private void turn() {
-        int current = ++turn;
+    private void runOnce() {
+        int current = ++runOnce;
         switch (machine.next(clock())) {
             case Step.Read _ -> {
-                Consumer<Optional<ObservedLease>> answer = awaited(seen -> machine.read(seen, clock()));
-                world.send(() -> world.read(answer));
+                Consumer<Optional<ObservedLease>> response = awaited(seen -> machine.read(seen, clock()));
+                world.send(() -> world.read(response));
             }
             case Step.Write write -> {
                 renewal = timeText();
                 LeaseRecord record = LeaseRecord.taken(
                         write.before().map(ObservedLease::record), identity, SimulatedApiServer.SETTINGS, renewal);
-                Consumer<Optional<ObservedLease>> answer = awaited(result -> result.ifPresentOrElse(
+                Consumer<Optional<ObservedLease>> response = awaited(result -> result.ifPresentOrElse(
                         seen -> machine.written(seen, clock()), () -> machine.conflict(clock())));
-                world.send(() -> world.write(write.before(), record, answer));
+                world.send(() -> world.write(write.before(), record, response));
             }
             case Step.Wait wait -> {
                 if (wait.nanos() < Long.MAX_VALUE / 4) {
@@ -123,9 +123,9 @@ final class SimulatedReplica {
                     long late = (long) (world.random.nextDouble() * 20 * SimulatedApiServer.MILLIS);
                     world.after((long) (wait.nanos() / rate) + late, () -> {
                         if (born == life) {
-                            inTheProcess(() -> {
-                                if (current == turn) {
-                                    turn();
+                            runInProcess(() -> {
+                                if (current == runOnce) {
+                                    runOnce();
                                 }
                             });
                         }
@@ -141,29 +141,29 @@ final class SimulatedReplica {
         int born = life;
         world.after(SimulatedApiServer.SETTINGS.requestLimit().toNanos(), () -> {
             if (born == life) {
-                inTheProcess(() -> {
+                runInProcess(() -> {
                     if (number == request) {
                         request++;
                         machine.failed(clock());
-                        turn();
+                        runOnce();
                     }
                 });
             }
         });
-        return answer -> {
+        return response -> {
             if (born == life) {
-                inTheProcess(() -> {
+                runInProcess(() -> {
                     if (number == request) {
                         request++;
-                        taken.accept(answer);
-                        turn();
+                        taken.accept(response);
+                        runOnce();
                     }
                 });
             }
         };
     }
 
-    private void inTheProcess(Runnable what) {
+    private void runInProcess(Runnable what) {
         int born = life;
         if (paused) {
             deferred.add(() -> {

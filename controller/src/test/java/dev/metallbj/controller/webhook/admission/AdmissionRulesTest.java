@@ -59,9 +59,9 @@ class AdmissionRulesTest {
                 .allowed());
     }
 
-    private static void assertDenied(String field, Webhook.Answer answer) {
-        assertEquals(200, answer.code());
-        assertFalse(answer.allowed());
-        assertTrue(answer.message().contains(": " + field), answer.message());
+    private static void assertDenied(String field, Webhook.Answer response) {
+        assertEquals(200, response.code());
+        assertFalse(response.allowed());
+        assertTrue(response.message().contains(": " + field), response.message());
     }
 }

@@ -91,11 +91,11 @@ class AdmissionVectorsTest {
         return messages;
     }
 
-    private static void collect(String id, String name, Webhook.Answer answer, List<String> messages) {
-        assertEquals(200, answer.code(), () -> id + ": " + answer);
-        if (!answer.allowed()) {
+    private static void collect(String id, String name, Webhook.Answer response, List<String> messages) {
+        assertEquals(200, response.code(), () -> id + ": " + response);
+        if (!response.allowed()) {
             String object = name.isEmpty() ? "(unnamed): " : Webhook.SYSTEM + "/" + name + ": ";
-            for (String line : answer.message().split("\n", -1)) {
+            for (String line : response.message().split("\n", -1)) {
                 assertTrue(line.contains(object), id + ": " + line);
                 messages.add(line);
             }

@@ -31,10 +31,10 @@ class AdvertisementValidatorTest {
 
     @Test
     void reportsAllProblemsInOneResponse() {
-        Answer answer = webhook.advertisement(
+        Answer response = webhook.advertisement(
                 "x",
                 "{ipAddressPools: [a, a], nodeSelectors: [{matchLabels: {'b c': d}}], serviceSelectors: [{}, {}]}");
-        assertFalse(answer.allowed());
+        assertFalse(response.allowed());
         assertEquals(
                 List.of(
                         "L2Advertisement metallb-system/x: spec.ipAddressPools[1] \"a\" is listed twice; remove one",
@@ -42,16 +42,16 @@ class AdvertisementValidatorTest {
                                 + " c\"; it must be 1 to 63 letters, digits, - _ or . that start and end with a letter or digit",
                         "L2Advertisement metallb-system/x: spec.serviceSelectors[1] is the same as spec.serviceSelectors[0];"
                                 + " remove one"),
-                List.of(answer.message().split("\n", -1)));
+                List.of(response.message().split("\n", -1)));
     }
 
     @Test
     void allowsAnAdvertisementWhilePoolsAreInvalid() {
         webhook.pool("a", "{addresses: [192.0.2.0/28]}");
         webhook.stored("a").setSpec(null);
-        Answer answer = webhook.advertisement("x", "{ipAddressPools: [a]}");
-        assertTrue(answer.allowed());
-        assertEquals(List.of(), answer.warnings());
+        Answer response = webhook.advertisement("x", "{ipAddressPools: [a]}");
+        assertTrue(response.allowed());
+        assertEquals(List.of(), response.warnings());
     }
 
     @Test

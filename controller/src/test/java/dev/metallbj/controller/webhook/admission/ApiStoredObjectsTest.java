@@ -1,10 +1,10 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.UnavailableException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;

@@ -57,8 +57,8 @@ class BadRequestsTest {
             assertEquals(405, status(method));
             return;
         }
-        Answer answer = webhook.send(to(POOLS).method(method, BodyPublishers.noBody()));
-        assertFailure(answer, 405, method + " is not supported here; use POST");
+        Answer response = webhook.send(to(POOLS).method(method, BodyPublishers.noBody()));
+        assertFailure(response, 405, method + " is not supported here; use POST");
     }
 
     @ParameterizedTest
@@ -78,10 +78,10 @@ class BadRequestsTest {
 
     @Test
     void contentTypesMayHaveParameters() {
-        Answer answer = webhook.send(to(POOLS)
+        Answer response = webhook.send(to(POOLS)
                 .header("Content-Type", "Application/JSON; charset=utf-8")
                 .POST(BodyPublishers.ofString(good())));
-        assertTrue(answer.allowed());
+        assertTrue(response.allowed());
     }
 
     @ParameterizedTest
@@ -162,9 +162,9 @@ class BadRequestsTest {
     void longValuesAreShortened() {
         Map<String, Object> request = request();
         request.put("operation", "x".repeat(1_000_000));
-        Answer answer = webhook.post(POOLS, Webhook.text(Webhook.review(request)));
-        assertFailure(answer, 400, "request.operation is \"xxx");
-        assertTrue(answer.message().length() < 300, () -> answer.message().length() + " characters");
+        Answer response = webhook.post(POOLS, Webhook.text(Webhook.review(request)));
+        assertFailure(response, 400, "request.operation is \"xxx");
+        assertTrue(response.message().length() < 300, () -> response.message().length() + " characters");
     }
 
     @ParameterizedTest
@@ -251,11 +251,11 @@ class BadRequestsTest {
         }
     }
 
-    private static void assertFailure(Answer answer, int code, String message) {
-        assertEquals(code, answer.code(), answer::body);
-        assertTrue(answer.message().contains(message), answer::body);
-        assertTrue(answer.body().contains("\"kind\":\"Status\""), answer::body);
-        assertFalse(answer.body().contains("Exception"), answer::body);
-        assertFalse(answer.body().contains("java"), answer::body);
+    private static void assertFailure(Answer response, int code, String message) {
+        assertEquals(code, response.code(), answer::body);
+        assertTrue(response.message().contains(message), answer::body);
+        assertTrue(response.body().contains("\"kind\":\"Status\""), answer::body);
+        assertFalse(response.body().contains("Exception"), answer::body);
+        assertFalse(response.body().contains("java"), answer::body);
     }
 }

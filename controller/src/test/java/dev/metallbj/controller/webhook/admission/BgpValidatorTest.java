@@ -35,7 +35,7 @@ class BgpValidatorTest {
         assertAllowed(webhook.bgp(BGPPeer.class, "a", PEER.formatted("nodeSelectors: [{matchLabels: {rack: a}}]")));
         webhook.nodeLabels.addAll(
                 List.of(Map.of("rack", "a"), Map.of("role", "edge"), Map.of("rack", "a", "role", "edge")));
-        assertRefused("is also the router of BGPPeer a", webhook.bgp(BGPPeer.class, "b", edge));
+        assertDenied("is also the router of BGPPeer a", webhook.bgp(BGPPeer.class, "b", edge));
         webhook.nodeLabels.removeLast();
         assertAllowed(webhook.bgp(BGPPeer.class, "b", edge));
     }
@@ -45,28 +45,27 @@ class BgpValidatorTest {
         webhook.pool("main", "{addresses: [198.51.100.0/24]}");
         assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{localPref: 1}"));
         assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{localPref: 2}"));
-        assertRefused(
+        assertDenied(
                 "differs from 2 in BGPAdvertisement a", webhook.bgp(BGPAdvertisement.class, "b", "{localPref: 3}"));
         assertAllowed(webhook.bgp(Community.class, "a", "{communities: [{name: x, value: '1:1'}]}"));
         assertAllowed(webhook.bgp(Community.class, "a", "{communities: [{name: x, value: '1:2'}]}"));
-        assertRefused(
+        assertDenied(
                 "already defined in Community metallb-system/a",
                 webhook.bgp(Community.class, "b", "{communities: [{name: x, value: '1:3'}]}"));
     }
 
     @Test
     void disableMpSkipsNoCheckAndGetsAWarningIfItHasNoEffect() {
-        assertRefused(
-                "spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
-        Answer answer =
+        assertDenied("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
+        Answer response =
                 webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, dualStackAddressFamily: true"));
-        assertTrue(answer.warnings().getFirst().contains("has no effect"), answer::toString);
+        assertTrue(response.warnings().getFirst().contains("has no effect"), answer::toString);
     }
 
     @Test
     void validatesAnObjectAloneIfOthersCannotBeRead() {
         webhook.outage = "cannot read the bgppeers";
-        assertRefused("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("holdTime: 1s")));
+        assertDenied("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("holdTime: 1s")));
         assertEquals(
                 List.of("BGPPeer metallb-system/a was not validated against other objects: " + webhook.outage),
                 webhook.bgp(BGPPeer.class, "a", PEER.formatted("")).warnings());
@@ -79,17 +78,21 @@ class BgpValidatorTest {
                 Map.of("shop", "metadata.namespace \"shop\"", Webhook.SYSTEM, "spec must be a map");
         refusals.forEach((namespace, refusal) -> {
             Map<String, Object> object = Webhook.object(kind, "x", namespace, "anything");
-            assertRefused(refusal, webhook.review(Webhook.path(kind), kind, object, Optional.empty()));
+            assertDenied(refusal, webhook.review(Webhook.path(kind), kind, object, Optional.empty()));
             assertAllowed(webhook.review(Webhook.path(kind), kind, object, Optional.of(object)));
             assertAllowed(webhook.review(Webhook.path(kind), kind, Optional.empty(), Optional.of(object)));
         });
     }
 
-    private static void assertAllowed(Answer answer) {
-        assertTrue(answer.allowed() && answer.warnings().isEmpty(), answer::toString);
+    private static void assertAllowed(Answer response) {
+        assertTrue(response.allowed() && response.warnings().isEmpty(), answer::toString);
     }
 
-    private static void assertRefused(String words, Answer answer) {
-        assertTrue(answer.code() == 200 && !answer.allowed() && answer.message().contains(words), answer::toString);
+    private static void assertDenied(String words, Answer response) {
+        assertTrue(
+                response.code() == 200
+                        && !response.allowed()
+                        && response.message().contains(words),
+                answer::toString);
     }
 }

@@ -103,8 +103,8 @@ class PoolChangeImpactTest {
         b.setSpec(onPort(b.getSpec(), 443));
         webhook.service("shop", "c", 0, Map.of(), "192.0.2.2");
         webhook.service("shop", "q", 0, Map.of(), "198.51.100.2");
-        Answer answer = webhook.deletePool("p");
-        assertTrue(answer.allowed());
+        Answer response = webhook.deletePool("p");
+        assertTrue(response.allowed());
         assertEquals(
                 List.of(
                         "IPAddressPool metallb-system/p: deleting it removes IPs from 3 Services after 30 s, unless"
@@ -112,7 +112,7 @@ class PoolChangeImpactTest {
                         "Service shop/a loses 192.0.2.1",
                         "Service shop/b loses 192.0.2.1",
                         "Service shop/c loses 192.0.2.2"),
-                answer.warnings());
+                response.warnings());
         assertEquals(
                 List.of("Service shop/q loses 198.51.100.2"),
                 services(webhook.deletePool("q").warnings()));
@@ -216,11 +216,11 @@ class PoolChangeImpactTest {
 
     private List<String> warnings(String spec) {
         String before = Webhook.text(webhook.stored("p").getSpec());
-        Answer answer = webhook.pool("p", spec);
-        assertTrue(answer.allowed(), answer::toString);
+        Answer response = webhook.pool("p", spec);
+        assertTrue(response.allowed(), answer::toString);
         // Restores the pool, so that each change starts from the same state.
         webhook.pool("p", before);
-        return answer.warnings();
+        return response.warnings();
     }
 
     private static List<String> services(List<String> warnings) {

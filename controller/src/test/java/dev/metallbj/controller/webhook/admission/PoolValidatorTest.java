@@ -34,7 +34,7 @@ class PoolValidatorTest {
     @Test
     void reportsAllProblemsInOneResponse() {
         assertAllowed(webhook.pool("m", "{addresses: [192.0.2.0/28]}"));
-        Answer answer = webhook.pool(
+        Answer response = webhook.pool(
                 "a",
                 "{addresses: [rubbish, 192.0.2.9-192.0.2.5, 192.0.2.3-192.0.2.4], serviceAllocation: {namespaces: [x, x]}}");
         assertEquals(
@@ -47,8 +47,8 @@ class PoolValidatorTest {
                         "IPAddressPool metallb-system/a: spec.addresses[2] \"192.0.2.3-192.0.2.4\" overlaps \"192.0.2.0/28\""
                                 + " (spec.addresses[0] of IPAddressPool metallb-system/m); an address may be in only one entry of"
                                 + " one pool"),
-                List.of(answer.message().split("\n", -1)));
-        assertTrue(answer.body().contains("\"code\":422,\"reason\":\"Invalid\""), answer.body());
+                List.of(response.message().split("\n", -1)));
+        assertTrue(response.body().contains("\"code\":422,\"reason\":\"Invalid\""), response.body());
     }
 
     @Test
@@ -56,13 +56,13 @@ class PoolValidatorTest {
         webhook.nodes.put(IpAddress.parse("192.0.2.12"), "node-b");
         webhook.nodes.put(IpAddress.parse("192.0.2.11"), "node-a");
         webhook.nodes.put(IpAddress.parse("198.51.100.1"), "node-c");
-        Answer answer = webhook.pool("home", "{addresses: [192.0.2.0/24]}");
-        assertTrue(answer.allowed());
+        Answer response = webhook.pool("home", "{addresses: [192.0.2.0/24]}");
+        assertTrue(response.allowed());
         assertEquals(
                 List.of("IPAddressPool metallb-system/home contains node addresses: 192.0.2.11 of node-a,"
                         + " 192.0.2.12 of node-b. They are assigned only on request or when no other IP is free;"
                         + " remove them from spec.addresses"),
-                answer.warnings());
+                response.warnings());
         assertEquals(
                 List.of(), webhook.pool("home", "{addresses: [192.0.2.64/26]}").warnings());
     }
@@ -70,10 +70,11 @@ class PoolValidatorTest {
     @Test
     void thousandsOfProblemsStayReadable() {
         String entries = IntStream.range(0, 5_000).mapToObj(i -> "rubbish" + i).collect(Collectors.joining(", "));
-        Answer answer = webhook.pool("p", "{addresses: [" + entries + ", " + "x".repeat(100_000) + "]}");
-        assertFalse(answer.allowed());
-        assertTrue(answer.message().endsWith("\nand 4901 more problems"), answer.message());
-        assertTrue(answer.message().length() < 30_000, () -> answer.message().length() + " characters");
+        Answer response = webhook.pool("p", "{addresses: [" + entries + ", " + "x".repeat(100_000) + "]}");
+        assertFalse(response.allowed());
+        assertTrue(response.message().endsWith("\nand 4901 more problems"), response.message());
+        assertTrue(
+                response.message().length() < 30_000, () -> response.message().length() + " characters");
         Answer longValue = webhook.pool("p", "{addresses: [" + "x".repeat(100_000) + "]}");
         assertTrue(
                 longValue.message().length() < 1_100, () -> longValue.message().length() + " characters");
@@ -89,7 +90,7 @@ class PoolValidatorTest {
         assertTimeout(Duration.ofSeconds(10), () -> {
             assertAllowed(webhook.pool("p", "{addresses: [" + entries + "]}"));
             assertAllowed(webhook.pool("p", "{addresses: [" + more + "]}"));
-            assertRefused(
+            assertDenied(
                     webhook.pool("q", "{addresses: ['2001:db8:0:1387::8/127']}"),
                     "overlaps \"2001:db8:0:1387::/64\" (spec.addresses[4999] of IPAddressPool metallb-system/p)");
         });
@@ -107,7 +108,7 @@ class PoolValidatorTest {
     @Test
     void poolsThatDifferOnlyInWhitespaceOverlap() {
         assertAllowed(webhook.pool("p", "{addresses: [192.0.2.1-192.0.2.9]}"));
-        assertRefused(
+        assertDenied(
                 webhook.pool("q", "{addresses: ['192.0.2.1 - 192.0.2.9 ']}"),
                 "\"192.0.2.1 - 192.0.2.9 \" overlaps \"192.0.2.1-192.0.2.9\"");
         webhook.service("shop", "web", 0, Map.of(), "192.0.2.3");
@@ -118,16 +119,16 @@ class PoolValidatorTest {
     void quotesSpecialCharactersAndLongNames() {
         String name = "n".repeat(63);
         assertAllowed(webhook.pool(name, "{addresses: [192.0.2.0/28]}"));
-        assertRefused(
+        assertDenied(
                 webhook.pool("\u00fcber-\ud83d\ude00", "{addresses: [192.0.2.0/28, \"\u0661\u0669\u0662.0.2.1/32\"]}"),
                 "IPAddressPool metallb-system/\u00fcber-\ud83d\ude00: spec.addresses[1] \"\u0661\u0669\u0662.0.2.1/32\" has U+0661 (ARABIC-INDIC DIGIT ONE)");
-        assertRefused(webhook.pool("p", "{addresses: [192.0.2.0/28]}"), "IPAddressPool metallb-system/" + name + ")");
+        assertDenied(webhook.pool("p", "{addresses: [192.0.2.0/28]}"), "IPAddressPool metallb-system/" + name + ")");
     }
 
     @Test
     void deniesPoolsInOtherNamespaces() {
-        Answer answer = webhook.pool("p", "shop", "{addresses: [192.0.2.0/28]}");
-        assertEquals(OUTSIDE, answer.message());
+        Answer response = webhook.pool("p", "shop", "{addresses: [192.0.2.0/28]}");
+        assertEquals(OUTSIDE, response.message());
         // An existing pool in another namespace can still be cleaned up.
         Map<String, Object> object =
                 Webhook.object("IPAddressPool", "p", "shop", Webhook.json("{addresses: [192.0.2.0/28]}"));
@@ -157,7 +158,7 @@ class PoolValidatorTest {
         assertAllowed(donor.deletePool("new"));
         // Changes to labels and finalizers are allowed. Any other change must fix the pool.
         assertAllowed(donor.pool("b", "{addresses: [192.0.2.0/28]}"));
-        assertRefused(donor.pool("b", "{addresses: [192.0.2.0/28], autoAssign: false}"), "overlaps");
+        assertDenied(donor.pool("b", "{addresses: [192.0.2.0/28], autoAssign: false}"), "overlaps");
         assertAllowed(donor.pool("b", "{addresses: [198.51.100.0/28], autoAssign: false}"));
     }
 
@@ -182,9 +183,9 @@ class PoolValidatorTest {
     void unavailableApiServerCausesAnErrorInsteadOfADenial() {
         assertAllowed(webhook.pool("p", "{addresses: [192.0.2.0/28]}"));
         webhook.outage = "cannot read the IPAddressPools: no response from the API server within 2 s";
-        Answer answer = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
-        assertEquals(500, answer.code());
-        assertEquals(webhook.outage, answer.message());
+        Answer response = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
+        assertEquals(500, response.code());
+        assertEquals(webhook.outage, response.message());
         // A deletion is never denied.
         webhook.service("shop", "web", 0, Map.of(), "192.0.2.1");
         Answer deletion = webhook.deletePool("p");
@@ -204,14 +205,14 @@ class PoolValidatorTest {
         assertTrue(warnings.getFirst().contains("\"team: *\" matches any value of the label"), warnings.getFirst());
     }
 
-    private static void assertAllowed(Answer answer) {
-        assertTrue(answer.allowed(), answer::toString);
-        assertEquals(List.of(), answer.warnings());
+    private static void assertAllowed(Answer response) {
+        assertTrue(response.allowed(), answer::toString);
+        assertEquals(List.of(), response.warnings());
     }
 
-    private static void assertRefused(Answer answer, String message) {
-        assertEquals(200, answer.code());
-        assertFalse(answer.allowed(), answer::toString);
-        assertTrue(answer.message().contains(message), answer.message());
+    private static void assertDenied(Answer response, String message) {
+        assertEquals(200, response.code());
+        assertFalse(response.allowed(), answer::toString);
+        assertTrue(response.message().contains(message), response.message());
     }
 }

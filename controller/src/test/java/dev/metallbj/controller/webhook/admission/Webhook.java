@@ -1,12 +1,12 @@
 package dev.metallbj.controller.webhook.admission;
 
-import dev.metallbj.controller.webhook.UnavailableException;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.MetallbResource;
@@ -144,39 +144,39 @@ final class Webhook implements AutoCloseable {
     Answer pool(String name, String namespace, String spec) {
         IPAddressPool before = pools.get(name);
         Map<String, Object> object = object("IPAddressPool", name, namespace, json(spec));
-        Answer answer = review(POOLS, "IPAddressPool", object, asJson(before));
-        if (answer.allowed()) {
+        Answer response = review(POOLS, "IPAddressPool", object, asJson(before));
+        if (response.allowed()) {
             pools.put(name, SERIALIZATION.convertValue(object, IPAddressPool.class));
         }
-        return answer;
+        return response;
     }
 
     Answer deletePool(String name) {
-        Answer answer = review(POOLS, "IPAddressPool", Optional.empty(), asJson(pools.get(name)));
+        Answer response = review(POOLS, "IPAddressPool", Optional.empty(), asJson(pools.get(name)));
         pools.remove(name);
-        return answer;
+        return response;
     }
 
     /** Submits an L2Advertisement in the controller's namespace, and stores it if it is allowed. */
     Answer advertisement(String name, String spec) {
         L2Advertisement before = advertisements.get(name);
         Map<String, Object> object = object("L2Advertisement", name, SYSTEM, json(spec));
-        Answer answer = review(ADVERTISEMENTS, "L2Advertisement", object, asJson(before));
-        if (answer.allowed()) {
+        Answer response = review(ADVERTISEMENTS, "L2Advertisement", object, asJson(before));
+        if (response.allowed()) {
             advertisements.put(name, SERIALIZATION.convertValue(object, L2Advertisement.class));
         }
-        return answer;
+        return response;
     }
 
     /** Submits a BGP object in the controller's namespace, and stores it if it is allowed. */
     Answer bgp(Class<? extends MetallbResource> type, String name, String spec) {
         String kind = type.getSimpleName();
         Map<String, Object> object = object(kind, name, SYSTEM, json(spec));
-        Answer answer = review(path(kind), kind, object, asJson(bgp.get(kind + name)));
-        if (answer.allowed()) {
+        Answer response = review(path(kind), kind, object, asJson(bgp.get(kind + name)));
+        if (response.allowed()) {
             bgp.put(kind + name, SERIALIZATION.convertValue(object, type));
         }
-        return answer;
+        return response;
     }
 
     static String path(String kind) {
@@ -274,8 +274,8 @@ final class Webhook implements AutoCloseable {
 
     Answer send(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            return read(answer);
+            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return read(response);
         } catch (IOException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {
@@ -284,10 +284,10 @@ final class Webhook implements AutoCloseable {
         }
     }
 
-    private static Answer read(HttpResponse<String> answer) throws IOException {
-        JsonNode body = JSON.readTree(answer.body());
-        if (answer.statusCode() != 200) {
-            return new Answer(answer.statusCode(), false, body.path("message").asText(), List.of(), answer.body());
+    private static Answer read(HttpResponse<String> response) throws IOException {
+        JsonNode body = JSON.readTree(response.body());
+        if (response.statusCode() != 200) {
+            return new Answer(response.statusCode(), false, body.path("message").asText(), List.of(), response.body());
         }
         JsonNode response = body.get("response");
         List<String> warnings = new ArrayList<>();
@@ -297,7 +297,7 @@ final class Webhook implements AutoCloseable {
                 response.get("allowed").asBoolean(),
                 response.at("/status/message").asText(),
                 warnings,
-                answer.body());
+                response.body());
     }
 
     private static Optional<Map<String, Object>> asJson(@Nullable MetallbResource resource) {
