@@ -1,6 +1,5 @@
 package dev.metallbj.lab;
 
-import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -17,6 +16,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -74,18 +74,19 @@ class ArchitectureTest {
             .that(PURE_CODE)
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                    "io..",
-                    "org.slf4j..",
-                    "ch.qos..",
-                    "com.fasterxml..",
-                    "org.pcap4j..",
-                    "com.sun..",
-                    "java.nio.channels..",
-                    "java.nio.file..",
-                    "java.util.concurrent..",
-                    "java.util.logging..",
-                    "dev.metallbj.runtime..",
-                    "dev.metallbj.crd..").and(DescribedPredicate.not(PURE_CODE)))
+                            "io..",
+                            "org.slf4j..",
+                            "ch.qos..",
+                            "com.fasterxml..",
+                            "org.pcap4j..",
+                            "com.sun..",
+                            "java.nio.channels..",
+                            "java.nio.file..",
+                            "java.util.concurrent..",
+                            "java.util.logging..",
+                            "dev.metallbj.runtime..",
+                            "dev.metallbj.crd..")
+                    .and(DescribedPredicate.not(PURE_CODE)))
             .orShould()
             .dependOnClassesThat(DescribedPredicate.describe(
                     "are streams and files",

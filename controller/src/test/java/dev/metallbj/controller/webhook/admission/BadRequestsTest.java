@@ -252,10 +252,10 @@ class BadRequestsTest {
     }
 
     private static void assertFailure(Answer response, int code, String message) {
-        assertEquals(code, response.code(), answer::body);
-        assertTrue(response.message().contains(message), answer::body);
-        assertTrue(response.body().contains("\"kind\":\"Status\""), answer::body);
-        assertFalse(response.body().contains("Exception"), answer::body);
-        assertFalse(response.body().contains("java"), answer::body);
+        assertEquals(code, response.code(), response::body);
+        assertTrue(response.message().contains(message), response::body);
+        assertTrue(response.body().contains("\"kind\":\"Status\""), response::body);
+        assertFalse(response.body().contains("Exception"), response::body);
+        assertFalse(response.body().contains("java"), response::body);
     }
 }

@@ -59,7 +59,7 @@ class BgpValidatorTest {
         assertDenied("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
         Answer response =
                 webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, dualStackAddressFamily: true"));
-        assertTrue(response.warnings().getFirst().contains("has no effect"), answer::toString);
+        assertTrue(response.warnings().getFirst().contains("has no effect"), response::toString);
     }
 
     @Test
@@ -85,7 +85,7 @@ class BgpValidatorTest {
     }
 
     private static void assertAllowed(Answer response) {
-        assertTrue(response.allowed() && response.warnings().isEmpty(), answer::toString);
+        assertTrue(response.allowed() && response.warnings().isEmpty(), response::toString);
     }
 
     private static void assertDenied(String words, Answer response) {
@@ -93,6 +93,6 @@ class BgpValidatorTest {
                 response.code() == 200
                         && !response.allowed()
                         && response.message().contains(words),
-                answer::toString);
+                response::toString);
     }
 }

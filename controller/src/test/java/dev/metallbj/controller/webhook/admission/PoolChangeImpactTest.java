@@ -217,7 +217,7 @@ class PoolChangeImpactTest {
     private List<String> warnings(String spec) {
         String before = Webhook.text(webhook.stored("p").getSpec());
         Answer response = webhook.pool("p", spec);
-        assertTrue(response.allowed(), answer::toString);
+        assertTrue(response.allowed(), response::toString);
         // Restores the pool, so that each change starts from the same state.
         webhook.pool("p", before);
         return response.warnings();

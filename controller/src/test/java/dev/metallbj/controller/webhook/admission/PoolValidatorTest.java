@@ -206,13 +206,13 @@ class PoolValidatorTest {
     }
 
     private static void assertAllowed(Answer response) {
-        assertTrue(response.allowed(), answer::toString);
+        assertTrue(response.allowed(), response::toString);
         assertEquals(List.of(), response.warnings());
     }
 
     private static void assertDenied(Answer response, String message) {
         assertEquals(200, response.code());
-        assertFalse(response.allowed(), answer::toString);
+        assertFalse(response.allowed(), response::toString);
         assertTrue(response.message().contains(message), response.message());
     }
 }

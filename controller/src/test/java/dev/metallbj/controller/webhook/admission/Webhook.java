@@ -284,10 +284,10 @@ final class Webhook implements AutoCloseable {
         }
     }
 
-    private static Answer read(HttpResponse<String> response) throws IOException {
-        JsonNode body = JSON.readTree(response.body());
-        if (response.statusCode() != 200) {
-            return new Answer(response.statusCode(), false, body.path("message").asText(), List.of(), response.body());
+    private static Answer read(HttpResponse<String> http) throws IOException {
+        JsonNode body = JSON.readTree(http.body());
+        if (http.statusCode() != 200) {
+            return new Answer(http.statusCode(), false, body.path("message").asText(), List.of(), http.body());
         }
         JsonNode response = body.get("response");
         List<String> warnings = new ArrayList<>();
@@ -297,7 +297,7 @@ final class Webhook implements AutoCloseable {
                 response.get("allowed").asBoolean(),
                 response.at("/status/message").asText(),
                 warnings,
-                response.body());
+                http.body());
     }
 
     private static Optional<Map<String, Object>> asJson(@Nullable MetallbResource resource) {
