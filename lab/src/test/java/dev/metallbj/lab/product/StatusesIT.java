@@ -114,6 +114,34 @@ class StatusesIT {
         assertEquals(version, resource.get().getMetadata().getResourceVersion(), "written although nothing changed");
     }
 
+    /** MetalLB generates random names, so a speaker can find its node's status under another name. */
+    @Test
+    @Order(2)
+    void aStatusWithAnotherNameIsReusedAndADuplicateIsDeleted() {
+        ServiceL2Status original = awaitOnlyStatus(owner, List.of());
+        ServiceL2Status copy = new ServiceL2Status();
+        copy.getMetadata().setNamespace(OPERATOR);
+        copy.getMetadata().setName("l2-0");
+        copy.getMetadata().setOwnerReferences(original.getMetadata().getOwnerReferences());
+        product.lab().kubernetes().resource(copy).create();
+        var json = product.lab().kubernetes().getKubernetesSerialization();
+        merge(
+                resource(copy).subresource("status"),
+                json.asJson(Map.of("status", requireNonNull(original.getStatus()))));
+
+        // Both objects are now correct, so the speaker keeps the first by name.
+        merge(
+                resource(copy),
+                json.asJson(Map.of(
+                        "metadata", Map.of("labels", original.getMetadata().getLabels()))));
+        assertEquals("l2-0", awaitOnlyStatus(owner, List.of()).getMetadata().getName());
+
+        resource(copy).delete();
+        assertEquals(
+                original.getMetadata().getName(),
+                awaitOnlyStatus(owner, List.of()).getMetadata().getName());
+    }
+
     @Test
     @Order(3)
     void theInterfacesOfTheAdvertisementAreNamed() {

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Puts together what the parts of this speaker know of their node. A change is told at once, and then at most one in some seconds, whatever comes and goes. On
- * the machine's thread.
+ * Combines the reports of the speaker's components into one report for the node. The first change is published
+ * immediately, and later ones are rate limited. Runs on the reporting thread.
  */
 final class NodeReports {
-    /** A network plugin may make an interface for each Pod, and a cable may be loose. */
+    /** Limits the writes caused by a flapping link, or by a network plugin that creates an interface for each Pod. */
     private static final Duration PERIOD = Duration.ofSeconds(3);
 
     private final String version;
@@ -31,7 +31,7 @@ final class NodeReports {
     private boolean waits;
     private long notBefore;
 
-    /** @param listener gets each report that differs from the one before */
+    /** @param listener receives each report that differs from the previous one */
     NodeReports(String version, BatchedWrites.Machine machine, Consumer<NodeReport> listener) {
         this.version = version;
         this.machine = machine;

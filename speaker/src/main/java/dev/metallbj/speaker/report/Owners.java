@@ -9,15 +9,14 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Who owns what a speaker says: its Pod, and the Node. When Kubernetes replaces the Pod, the Node keeps the addresses and the objects stay; they go with the Node.
+ * The owners of a status object: the speaker's Pod and the Node. With the Node as an owner, the object outlives a
+ * replaced Pod, as the announcement does.
  *
- * @param pod name of the speaker's Pod
- * @param podUid its uid; empty = not known, and then there are no owners
- * @param node name of the node
- * @param nodeUid its uid; empty = not known, and then it is no owner
+ * @param podUid empty if unknown, in which case there are no owners
+ * @param nodeUid empty if unknown, in which case the Node is not an owner
  */
 record Owners(String pod, String podUid, String node, String nodeUid) {
-    /** {@code metadata.ownerReferences}. */
+    /** Returns {@code metadata.ownerReferences}. */
     List<Map<String, String>> references() {
         List<Map<String, String>> references = new ArrayList<>(2);
         if (!podUid.isEmpty()) {
@@ -29,12 +28,12 @@ record Owners(String pod, String podUid, String node, String nodeUid) {
         return references;
     }
 
-    /** For what is true only while this speaker runs. */
+    /** Returns the owners for an object that is valid only while this speaker runs. */
     Owners podAlone() {
         return new Owners(pod, podUid, node, "");
     }
 
-    /** The uids of an object's owners, in their order. */
+    /** Returns the UIDs of an object's owners, in order. */
     static String uids(ObjectMeta metadata) {
         List<OwnerReference> references = Objects.requireNonNullElse(metadata.getOwnerReferences(), List.of());
         return references.stream()
@@ -42,7 +41,7 @@ record Owners(String pod, String podUid, String node, String nodeUid) {
                 .collect(Collectors.joining(" "));
     }
 
-    /** What {@link StatusObject#owners} says when they are right; empty when they are not known. */
+    /** Returns the UIDs in the format of {@link #uids(ObjectMeta)}, or an empty string if they are unknown. */
     String uids() {
         return podUid.isEmpty() || nodeUid.isEmpty() ? podUid : podUid + " " + nodeUid;
     }

@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.report;
 
-/** The part of a speaker that finds problems; each tells all of its own at once. */
+/** A component of the speaker that detects problems. Each report replaces all earlier problems of that component. */
 public enum Source {
-    /** The files that gossip is set up by. */
+    /** The gossip configuration files. */
     GOSSIP_FILES,
     GOSSIP,
     OWNERSHIP_PROBES,

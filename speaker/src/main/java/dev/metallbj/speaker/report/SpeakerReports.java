@@ -29,12 +29,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * What this speaker says in the API about itself: a ServiceL2Status for each Service that it announces, and the ConfigurationState of its node. Nothing
- * is read or written for it before all Services have been decided once, or that takes too long; then one thread does, while there is something to do. Methods are for any
- * thread and return at once.
+ * Writes this speaker's status to the API: a ServiceL2Status for each announced Service, and the node's
+ * ConfigurationState. It makes no request until all Services have been evaluated once, or until a timeout. The methods
+ * are thread-safe and return immediately.
  */
 public final class SpeakerReports implements AnnouncedServices {
-    /** Who has not decided by then may be kept from it, as by the port of gossip, and says so. */
+    /** A speaker that is still starting after this time may be blocked, so it reports its state anyway. */
     private static final Duration LONG_START = Duration.ofSeconds(20);
 
     private final KubernetesClient client;
@@ -44,14 +44,14 @@ public final class SpeakerReports implements AnnouncedServices {
     private final Supplier<Optional<String>> seenUid;
     private final Supplier<Optional<String>> nodeUid;
     private final BatchedWrites.Machine machine;
-    private final ServiceStatuses statuses;
+    private final StatusSynchronizer.Context context;
+    private final Layer2Statuses statuses;
     private final ConfigurationReport configuration;
     private final Set<String> awayFromHome = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean awayTold = new AtomicBoolean();
     private final NodeReports nodeReports;
     private final ClientMetrics metrics;
     private volatile Optional<GossipReporter> gossip = Optional.empty();
-    private boolean begun;
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
     private List<String> bgpWarnings = List.of();
@@ -59,15 +59,13 @@ public final class SpeakerReports implements AnnouncedServices {
     private Optional<String> podUid = Optional.empty();
 
     /**
-     * Wires it up.
+     * Creates the reporter.
      *
-     * @param namespace the operator's
-     * @param node name of this node
-     * @param pod name of the Pod that this speaker runs in, the owner of the statuses; empty = not known, and they have none
-     * @param seenUid the uid of that Pod, if a cache has it; otherwise the Pod is read once
-     * @param nodeUid of the Node, if a cache has it
-     * @param version of this speaker
-     * @param metrics counts what fails
+     * @param namespace the operator's namespace
+     * @param pod the name of this speaker's Pod, which owns the statuses; if empty, they have no owner
+     * @param seenUid the Pod's UID if it is cached; otherwise the Pod is read once
+     * @param nodeUid the Node's UID if it is cached
+     * @param metrics counts failed writes
      */
     public SpeakerReports(
             KubernetesClient client,
@@ -86,8 +84,8 @@ public final class SpeakerReports implements AnnouncedServices {
         this.seenUid = seenUid;
         this.nodeUid = nodeUid;
         this.machine = BatchedWrites.Machine.onOneThread("speaker-reports");
-        this.statuses = new ServiceStatuses(
-                client, new ServiceStatuses.Scope(namespace, node), this::owners, machine, metrics::updateFailed);
+        this.context = new StatusSynchronizer.Context(client, namespace, node, machine);
+        this.statuses = new Layer2Statuses(context, this::owners, metrics::updateFailed);
         this.configuration =
                 new ConfigurationReport(client, namespace, Component.speaker(node), machine, InstantSource.system());
         this.nodeReports = new NodeReports(version, machine, configuration::node);
@@ -106,7 +104,7 @@ public final class SpeakerReports implements AnnouncedServices {
         gossip.ifPresent(reporter -> reporter.probed(peer, replied));
     }
 
-    /** The pools and advertisements have been read, and mean this. */
+    /** Reports the result of parsing the pools and L2Advertisements. */
     public void read(ParsedConfig meaning) {
         machine.owner().execute(() -> {
             layer2 = Optional.of(meaning);
@@ -114,7 +112,7 @@ public final class SpeakerReports implements AnnouncedServices {
         });
     }
 
-    /** BGP's objects have been read, and this is wrong with them, or hardly meant. */
+    /** Reports the errors and warnings from parsing the BGP objects. */
     public void readBgp(List<ConfigProblem> problems, List<String> warnings) {
         metrics.bgpRefused(!problems.isEmpty());
         machine.owner().execute(() -> {
@@ -128,9 +126,9 @@ public final class SpeakerReports implements AnnouncedServices {
         layer2.ifPresent(meaning -> configuration.read(meaning.with(bgpProblems, bgpWarnings)));
     }
 
-    /** Makes what keeps this node's objects about BGP. Once. */
+    /** Creates the writer of this node's BGP status objects. Call it once. */
     public BgpStatuses bgpStatuses() {
-        return new BgpStatuses(client, new ServiceStatuses.Scope(namespace, node), this::owners, machine);
+        return new BgpStatuses(context, this::owners);
     }
 
     @Override
@@ -153,7 +151,7 @@ public final class SpeakerReports implements AnnouncedServices {
         boolean changed = isAway ? awayFromHome.add(service) : awayFromHome.remove(service);
         if (changed && awayTold.compareAndSet(false, true)) {
             machine.owner().execute(() -> {
-                awayTold.set(false); // before looking: what comes meanwhile is looked at again
+                awayTold.set(false); // Clear this first, so that a concurrent change is reported again.
                 configuration.awayFromHome(awayFromHome);
             });
         }
@@ -173,7 +171,7 @@ public final class SpeakerReports implements AnnouncedServices {
         problems(Source.ANNOUNCER, present);
     }
 
-    /** What keeps packets from announced addresses at present. */
+    /** Reports all current data path problems. */
     public void dataPath(List<Finding> present) {
         problems(
                 Source.DATA_PATH,
@@ -191,7 +189,7 @@ public final class SpeakerReports implements AnnouncedServices {
         };
     }
 
-    /** All that a part of this speaker knows to be wrong at present. */
+    /** Reports all current problems of one component. */
     public void problems(Source source, List<Problem> present) {
         machine.owner().execute(() -> {
             nodeReports.problems(source, present);
@@ -204,13 +202,8 @@ public final class SpeakerReports implements AnnouncedServices {
 
     @Override
     public void allDecided() {
-        machine.owner().execute(() -> {
-            if (!begun) {
-                begun = true;
-                statuses.begin();
-                beginConfiguration();
-            }
-        });
+        statuses.start();
+        machine.owner().execute(this::beginConfiguration);
     }
 
     private void beginConfiguration() {
@@ -220,7 +213,7 @@ public final class SpeakerReports implements AnnouncedServices {
         }
     }
 
-    /** On the machine's thread. */
+    /** Runs on the reporting thread. */
     private Owners owners() {
         String uid = pod.isEmpty() ? "" : podUid().orElse("");
         return new Owners(pod, uid, node, nodeUid.get().orElse(""));
@@ -233,7 +226,7 @@ public final class SpeakerReports implements AnnouncedServices {
         return podUid;
     }
 
-    /** Without the Pod, or the right to read it, the statuses have no owner: they are still of use. */
+    /** If the Pod is missing or may not be read, the statuses have no owner but are still useful. */
     private Optional<String> readUid() {
         try {
             Pod read = client.resources(Pod.class)
@@ -243,7 +236,7 @@ public final class SpeakerReports implements AnnouncedServices {
             return Optional.ofNullable(read).map(found -> found.getMetadata().getUid());
         } catch (KubernetesClientException failed) {
             if (Failure.of(failed) == Failure.SERVER) {
-                return Optional.empty(); // asked again with the next round
+                return Optional.empty(); // The next batch retries.
             }
             return Optional.of("");
         }

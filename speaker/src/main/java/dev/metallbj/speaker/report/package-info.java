@@ -1,11 +1,10 @@
 /**
- * What this speaker tells users in the API, beside Events: one ServiceL2Status for each Service that it announces, and the ConfigurationState of its
- * node, with what its parts have found to be wrong there.
+ * Writes this speaker's status objects: ServiceL2Status, ServiceBGPStatus, BGPSessionState and the node's
+ * ConfigurationState.
  *
- * <p>Owns: these objects of its node. What they should say is known as a state by key, not as a line of changes, so that memory is bounded while the
- * API server is away. An edge with a thread of its own that is there only while there is something to write; failover does not wait for it. What
- * differs from what is wanted is decided in {@link dev.metallbj.speaker.report.StatusPlan}, which is pure. Must not know: election, gossip, packets.
- * Source: behaviour 1.3 and 1.4.
+ * <p>The desired state is kept by key instead of as a queue of changes, so memory stays bounded while the API server is
+ * unreachable. The writes run on an on-demand reporting thread, which failover never waits for. See behaviour 1.3 and
+ * 1.4.
  */
 @NullMarked
 package dev.metallbj.speaker.report;

@@ -3,108 +3,124 @@ package dev.metallbj.speaker.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.crd.ServiceL2Status;
-import dev.metallbj.crd.ServiceL2Status.Interface;
-import dev.metallbj.crd.ServiceL2Status.Status;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.report.BoundedText;
-import dev.metallbj.speaker.report.StatusPlan.Correct;
-import dev.metallbj.speaker.report.StatusPlan.Delete;
-import dev.metallbj.speaker.report.StatusPlan.Make;
-import dev.metallbj.speaker.report.StatusPlan.Step;
-import dev.metallbj.speaker.report.StatusPlan.Wanted;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import java.util.Arrays;
+import dev.metallbj.speaker.report.StatusDigest.Layer2ServiceStatus;
+import dev.metallbj.speaker.report.StatusSynchronizer.Content;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StatusPlanTest {
-    private static final String OWNER = "uid-1";
-    private static final Status WEB = new Status("node-1", "web", "default", List.of());
-    private static final Map<String, Wanted> WEB_WANTED = Map.of("default/web", new Wanted(List.of(), false));
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+    private static final Owners OWNERS = new Owners("speaker", "uid-1", "node-1", "");
+    private static final Optional<Content> WEB =
+            Optional.of(Layer2Statuses.content("node-1", "default/web", Interfaces.ALL));
+    private static final String STATUS = "{node: node-1, serviceNamespace: default, serviceName: web}";
+    private static final String ON_ETH1 = STATUS.replace("}", ", interfaces: [{name: eth1}]}");
 
     @Test
-    void whatIsMissingIsMadeAndWhatIsTooMuchGoes() {
-        assertEquals(List.of(new Make(WEB, false)), plan(WEB_WANTED));
-        StatusObject other = object("l2-b", "default", "mail", new Status("node-1", "mail", "default", List.of()));
-        assertEquals(List.of(new Delete(other), new Make(WEB, false)), plan(WEB_WANTED, other));
-        assertEquals(List.of(), plan(WEB_WANTED, object("l2-a", "default", "web", WEB)));
+    void createsAMissingObjectAndDeletesAnUnwantedOne() {
+        Layer2ServiceStatus web = object("l2-a", "web", "uid-1", STATUS);
+
+        assertEquals(new StatusPlan<>(WEB, Optional.empty(), List.of(), false, true), plan());
+        assertEquals(
+                List.of(web),
+                StatusPlan.of(Optional.empty(), List.of(web), OWNERS).surplus());
+        assertTrue(plan(web).isEmpty());
     }
 
     @Test
-    void whatWasEditedIsPutRight() {
-        StatusObject relabelled = object("l2-a", "default", "nonsense", WEB);
-        assertEquals(List.of(new Correct(relabelled, WEB, true, false)), plan(WEB_WANTED, relabelled));
-        StatusObject without = object("l2-a", "default", "web", null);
-        assertEquals(List.of(new Correct(without, WEB, false, true)), plan(WEB_WANTED, without));
-        StatusObject eth1 = object(
-                "l2-a", "default", "web", new Status("node-1", "web", "default", List.of(new Interface("eth1"))));
-        assertEquals(List.of(new Correct(eth1, WEB, false, true)), plan(WEB_WANTED, eth1));
+    void restoresOnlyThePartThatWasEdited() {
+        assertWrites(true, false, object("l2-a", "nonsense", "uid-1", STATUS));
+        assertWrites(false, true, object("l2-a", "web", "uid-1", "null"));
+        assertWrites(false, true, object("l2-a", "web", "uid-1", ON_ETH1));
     }
 
     @Test
-    void anObjectOfThePodBeforeGetsTheNewOwner() {
-        StatusObject old = object("uid-0", "l2-a", "default", "web", WEB);
-        assertEquals(List.of(new Correct(old, WEB, true, false)), plan(WEB_WANTED, old));
-        assertEquals(List.of(), new StatusPlan("node-1", "").steps(WEB_WANTED, List.of(old)), "owner not known");
+    void aStoredStatusMatchesTheContentThatItWasWrittenFrom() {
+        assertTrue(plan(object("l2-a", "web", "uid-1", STATUS.replace("}", ", interfaces: []}")))
+                .isEmpty());
+        assertTrue(object("l2-a", "web", "uid-1", ON_ETH1)
+                .hasStatus(Layer2Statuses.content("node-1", "default/web", Interfaces.named(Set.of("eth1")))));
     }
 
     @Test
-    void ofSeveralTheRightOneStays() {
-        StatusObject first = object("l2-a", "default", "web", null);
-        StatusObject right = object("l2-b", "default", "web", WEB);
-        StatusObject third = object("l2-c", "default", "web", WEB);
-        assertEquals(List.of(new Delete(first), new Delete(third)), plan(WEB_WANTED, first, right, third));
-        assertEquals(List.of(new Delete(third), new Delete(first)), plan(WEB_WANTED, third, right, first));
+    void anObjectOfThePreviousPodGetsTheNewOwner() {
+        Layer2ServiceStatus old = object("l2-a", "web", "uid-0", STATUS);
+
+        assertWrites(true, false, old);
+        assertTrue(
+                StatusPlan.of(WEB, List.of(old), new Owners("", "", "node-1", ""))
+                        .isEmpty(),
+                "the owner is unknown");
     }
 
     @Test
-    void anObjectOfAnotherNodeIsLeftAlone() {
-        StatusObject foreign = object("l2-a", "default", "web", new Status("node-2", "web", "default", List.of()));
-        assertEquals(List.of(new Make(WEB, false)), plan(WEB_WANTED, foreign));
+    void keepsTheFirstCorrectObjectOfSeveral() {
+        Layer2ServiceStatus first = object("l2-a", "web", "uid-1", "null");
+        Layer2ServiceStatus correct = object("l2-b", "web", "uid-1", STATUS);
+        Layer2ServiceStatus third = object("l2-c", "web", "uid-1", STATUS);
+        var expected = new StatusPlan<>(WEB, Optional.of(correct), List.of(third, first), false, false);
+
+        assertEquals(expected, plan(first, correct, third));
+        assertEquals(expected, plan(third, correct, first));
     }
 
     @Test
-    void namesAreTheSameEachTimeAndDifferByNodeAndService() {
-        assertEquals(StatusRequests.name(WEB), StatusRequests.name(WEB));
-        assertTrue(StatusRequests.name(WEB).matches("l2-[0-9a-f]{12}"));
-        List<String> names = List.of(
-                StatusRequests.name(WEB),
-                StatusRequests.name(new Status("node-2", "web", "default", List.of())),
-                StatusRequests.name(new Status("node-1", "web", "other", List.of())));
+    void anObjectBelongsToTheServiceInItsStatusOrElseInItsLabels() {
+        Optional<String> web = Optional.of(Layer2Statuses.name("node-1", "default/web"));
+
+        assertEquals(web, Layer2Statuses.canonicalName("node-1", object("l2-a", "nonsense", "uid-1", STATUS)));
+        assertEquals(web, Layer2Statuses.canonicalName("node-1", object("l2-a", "web", "uid-1", "null")));
+    }
+
+    @Test
+    void ignoresAnObjectOfAnotherNode() {
+        assertEquals(Optional.empty(), Layer2Statuses.canonicalName("node-2", object("l2-a", "web", "uid-1", STATUS)));
+    }
+
+    @Test
+    void namesAreDeterministicAndDifferByNodeAndService() {
+        String name = Layer2Statuses.name("node-1", "default/web");
+
+        assertEquals(name, Layer2Statuses.name("node-1", "default/web"));
+        assertTrue(name.matches("l2-[0-9a-f]{12}"));
+        List<String> names =
+                List.of(name, Layer2Statuses.name("node-2", "default/web"), Layer2Statuses.name("node-1", "other/web"));
         assertEquals(3, names.stream().distinct().count());
     }
 
     @Test
-    void aLongNodeNameStillIsALabel() {
-        String selector = StatusRequests.ofNode("n".repeat(60) + ".example." + "x".repeat(100));
-        String value = selector.substring(selector.indexOf('=') + 1);
+    void aLongNodeNameIsShortenedToAValidLabel() {
+        String value = StatusSynchronizer.nodeLabel("n".repeat(60) + ".example." + "x".repeat(100));
+
         assertEquals(BoundedText.MAX_LABEL, value.length());
         assertTrue(value.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?"), value);
-        assertEquals(ServiceL2Status.NODE_LABEL + "=node-1", StatusRequests.ofNode("node-1"));
+        assertEquals("node-1", StatusSynchronizer.nodeLabel("node-1"));
     }
 
-    private static List<Step> plan(Map<String, Wanted> wanted, StatusObject... objects) {
-        return new StatusPlan("node-1", OWNER).steps(wanted, Arrays.asList(objects));
+    private static void assertWrites(boolean metadata, boolean status, Layer2ServiceStatus object) {
+        assertEquals(new StatusPlan<>(WEB, Optional.of(object), List.of(), metadata, status), plan(object));
     }
 
-    private static StatusObject object(String name, String namespace, String service, @Nullable Status status) {
-        return object(OWNER, name, namespace, service, status);
+    private static StatusPlan<Layer2ServiceStatus> plan(Layer2ServiceStatus... existing) {
+        return StatusPlan.of(WEB, List.of(existing), OWNERS);
     }
 
-    private static StatusObject object(
-            String owner, String name, String namespace, String service, @Nullable Status status) {
-        StatusObject object = new StatusObject();
-        object.setMetadata(new ObjectMetaBuilder()
-                .withName(name)
-                .addToLabels(ServiceL2Status.SERVICE_NAMESPACE_LABEL, namespace)
-                .addToLabels(ServiceL2Status.SERVICE_NAME_LABEL, service)
-                .addNewOwnerReference()
-                .withUid(owner)
-                .endOwnerReference()
-                .build());
-        object.setStatus(status);
-        return object;
+    private static Layer2ServiceStatus object(String name, String serviceLabel, String owner, String status) {
+        return YAML.unmarshal("""
+                metadata:
+                  name: %s
+                  labels:
+                    metallb.io/node: node-1
+                    metallb.io/service-namespace: default
+                    metallb.io/service-name: %s
+                    example.com/unmanaged: ignored
+                  ownerReferences: [{uid: %s}]
+                status: %s
+                """.formatted(name, serviceLabel, owner, status), Layer2ServiceStatus.class);
     }
 }
