@@ -174,6 +174,10 @@ class ArchitectureTest {
                     "dev.metallbj.controller.values..",
                     "dev.metallbj.controller.status.."));
 
+    @ArchTest
+    static final ArchRule speakerPackagesHaveNoCycles =
+            slices().matching("dev.metallbj.speaker.(**)").should().beFreeOfCycles();
+
     /** memberlist is an independent library. */
     @ArchTest
     static final ArchRule memberlistStandsAlone = classes()

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 final class AwaitedSecret {
     private static final Logger LOG = LoggerFactory.getLogger(AwaitedSecret.class);
     private static final String KEY = "secretkey";
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /** Shorter than the chart's startup probe allows, so that the speaker can log the reason. */
-    private static final Duration LIMIT = Duration.ofSeconds(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private AwaitedSecret() {}
 
@@ -31,8 +31,8 @@ final class AwaitedSecret {
      * @throws StartupException with the reason, if it cannot be read in time
      */
     static byte[] await(KubernetesClient client, String namespace, String name) throws StartupException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        String told = "";
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        String lastLogged = "";
         while (true) {
             String problem;
             try {
@@ -52,12 +52,12 @@ final class AwaitedSecret {
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 problem = "Secret " + namespace + "/" + name + " cannot be read: " + Causes.line(e);
             }
-            if (!problem.equals(told)) {
+            if (!problem.equals(lastLogged)) {
                 LOG.atInfo().addKeyValue("event", "waitingForSecret").log("waiting: {}", problem);
-                told = problem;
+                lastLogged = problem;
             }
             if (System.nanoTime() - end > 0) {
-                throw new StartupException("no memberlist Secret after " + LIMIT.toSeconds() + " s: " + problem);
+                throw new StartupException("no memberlist Secret after " + TIMEOUT.toSeconds() + " s: " + problem);
             }
             pause();
         }
@@ -73,7 +73,7 @@ final class AwaitedSecret {
 
     private static void pause() throws StartupException {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while waiting for the secret", e);

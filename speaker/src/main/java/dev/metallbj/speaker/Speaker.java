@@ -61,29 +61,29 @@ import org.slf4j.LoggerFactory;
 /** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
-    private static final String PROGRAM = "metallb-speaker";
+    private static final String COMPONENT = "metallb-speaker";
 
     /**
      * How long to wait for other speakers to take over. They need milliseconds without a CPU limit, but a first
      * takeover with a 100m limit has taken 1.3 s.
      */
-    private static final long HAND_OVER_MILLIS = 2_500;
+    private static final long HANDOVER_TIMEOUT_MILLIS = 2_500;
 
     /**
      * How long to wait for the API server to report this Pod's deletion. Otherwise the speaker is being stopped for
      * another reason. CPU throttling can triple the wait.
      */
-    private static final long REPLACED_MILLIS = 300;
+    private static final long REPLACEMENT_TIMEOUT_MILLIS = 300;
 
     /** How long to spend notifying the members that this speaker leaves. The rest learn it through gossip. */
-    private static final long LEAVE_MILLIS = 300;
+    private static final long LEAVE_TIMEOUT_MILLIS = 300;
 
     /** The shutdown timeout. Together with the later steps, it fits the chart's termination grace period of 5 s. */
-    private static final long STOP_MILLIS = 3_500;
+    private static final long STOP_TIMEOUT_MILLIS = 3_500;
 
     private Speaker() {}
 
-    /** Exits with 0 after SIGTERM, 1 when it cannot start, 2 when the command line is wrong. */
+    /** Exits with 0 after SIGTERM, 1 if the speaker cannot start, and 2 if the command line is invalid. */
     public static void main(String[] args) {
         System.exit(SpeakerFlags.commandLine().run(args, System.getenv(), System.out, System.err, Speaker::run));
     }
@@ -92,7 +92,7 @@ public final class Speaker {
         String node = nodeName(flags);
         String namespace = CommonFlags.namespace(flags, CommonFlags.SERVICE_ACCOUNT_NAMESPACE);
         JsonLogging.start(flags.get(CommonFlags.LOG_LEVEL));
-        sayHello(flags, node, namespace);
+        logStartup(flags, node, namespace);
 
         Optional<IpAddress> bindAddress = flags.get(SpeakerFlags.ML_BIND_ADDRESS);
         Metrics metrics = new Metrics();
@@ -104,9 +104,9 @@ public final class Speaker {
         HealthHttp.start(flags, health);
         Inbox inbox = new Inbox();
 
-        KubernetesClient client = Clients.connect(PROGRAM);
+        KubernetesClient client = Clients.connect(COMPONENT);
         Clients.exportMetrics(client, metrics);
-        EventRecorder events = new EventRecorder(client, PROGRAM, node, metrics, Clock.systemUTC());
+        EventRecorder events = new EventRecorder(client, COMPONENT, node, metrics, Clock.systemUTC());
         ClientMetrics clientMetrics = new ClientMetrics(metrics);
         ClusterCaches cluster = new ClusterCaches(
                 client,
@@ -152,7 +152,7 @@ public final class Speaker {
             inbox.wake();
             bgp.linksChanged();
         });
-        Neighbours neighbours = new Neighbours();
+        Neighbours neighbors = new Neighbours();
 
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
         Captures captures = new Captures(new CaptureDependencies(
@@ -181,7 +181,7 @@ public final class Speaker {
                         gossip,
                         links::links,
                         carrier(bindAddress, links),
-                        neighbours,
+                        neighbors,
                         captures,
                         inbox,
                         cluster,
@@ -214,7 +214,7 @@ public final class Speaker {
         // last.
         MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
         links.start();
-        neighbours.get(); // The first read loads classes, which must not delay the loop.
+        neighbors.get(); // The first read loads classes, which must not delay the loop.
         loop.start();
         agent.ifPresent(MemberlistGossip::start);
         if (flags.get(SpeakerFlags.BGP)) {
@@ -228,16 +228,17 @@ public final class Speaker {
         }
         cluster.start();
         dataPath.start();
-        boolean mayStay = agent.isPresent() && !flags.get(SpeakerFlags.STAND_IN).isZero();
+        boolean standInEnabled =
+                agent.isPresent() && !flags.get(SpeakerFlags.STAND_IN).isZero();
         Optional<MemberlistGossip> member = agent;
         onTermination(() -> {
-            boolean isReplaced = (mayStay || bgp.isOn()) && cluster.awaitReplacement(REPLACED_MILLIS);
+            boolean isReplaced = (standInEnabled || bgp.isOn()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
             bgp.leave(isReplaced);
-            stop(loop, member, bgp, mayStay && isReplaced);
+            stop(loop, member, bgp, standInEnabled && isReplaced);
         });
         try {
-            startup.finish(loop, () -> mayStay && gossip.group().hasLive());
-            new CountDownLatch(1).await(); // until SIGTERM
+            startup.finish(loop, () -> standInEnabled && gossip.group().hasLive());
+            new CountDownLatch(1).await(); // Runs until SIGTERM.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -252,7 +253,7 @@ public final class Speaker {
         return node;
     }
 
-    private static void sayHello(Arguments flags, String node, String namespace) {
+    private static void logStartup(Arguments flags, String node, String namespace) {
         LOG.atInfo()
                 .addKeyValue("version", version())
                 .addKeyValue("node", node)
@@ -300,10 +301,10 @@ public final class Speaker {
 
     private static void stop(AnnouncerLoop loop, Optional<MemberlistGossip> agent, SpeakerBgp bgp, boolean isReplaced) {
         try {
-            boolean done = loop.stop(isReplaced, HAND_OVER_MILLIS, STOP_MILLIS);
+            boolean done = loop.stop(isReplaced, HANDOVER_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS);
             if (agent.isPresent()) {
                 agent.get().leave();
-                done &= agent.get().awaitLeft(LEAVE_MILLIS);
+                done &= agent.get().awaitLeft(LEAVE_TIMEOUT_MILLIS);
             }
             done &= bgp.awaitLeft();
             LOG.info(done ? "speaker stopped" : "speaker stopped before all announcements were withdrawn");

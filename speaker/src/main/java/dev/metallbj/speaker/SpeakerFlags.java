@@ -156,8 +156,8 @@ final class SpeakerFlags {
         try {
             SelectorText.check(text);
             return text;
-        } catch (InvalidTextException wrong) {
-            throw new IllegalArgumentException(wrong);
+        } catch (InvalidTextException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 

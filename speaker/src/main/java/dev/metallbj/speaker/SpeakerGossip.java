@@ -40,10 +40,10 @@ final class SpeakerGossip {
     SpeakerGossip(Arguments flags, KubernetesClient client, String namespace) throws StartupException {
         Path file = Path.of(flags.get(SpeakerFlags.ML_CONFIG_FILE));
         boolean wan = flags.get(SpeakerFlags.ML_WAN_CONFIG);
-        String folder = flags.get(SpeakerFlags.ML_SECRET_KEY_PATH);
+        String directory = flags.get(SpeakerFlags.ML_SECRET_KEY_PATH);
         String secret = flags.get(SpeakerFlags.ML_SECRET_NAME);
-        if (folder.isEmpty() || secret.isEmpty() || Files.exists(GossipSettings.secretFile(folder))) {
-            settings = GossipSettings.read(file, wan, folder, fileProblems::add);
+        if (directory.isEmpty() || secret.isEmpty() || Files.exists(GossipSettings.secretFile(directory))) {
+            settings = GossipSettings.read(file, wan, directory, fileProblems::add);
         } else {
             byte[] key = AwaitedSecret.await(client, namespace, secret);
             settings = GossipSettings.read(file, wan, key, fileProblems::add);

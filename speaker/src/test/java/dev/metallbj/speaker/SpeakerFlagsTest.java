@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SpeakerFlagsTest {
     @Test
-    void takesEverythingTheOriginalTakes() throws UsageException {
+    void acceptsMetalLbFlagsAndVariables() throws UsageException {
         Arguments flags = parse(
                 Map.of(
                         "METALLB_NODE_NAME",
@@ -49,7 +49,7 @@ class SpeakerFlagsTest {
     }
 
     @Test
-    void hasTheOriginalsDefaults() throws UsageException {
+    void hasMetalLbDefaults() throws UsageException {
         Arguments flags = parse(Map.of());
         assertEquals(7472, flags.get(CommonFlags.PORT));
         assertEquals(7946, flags.get(SpeakerFlags.ML_BIND_PORT));
@@ -58,7 +58,7 @@ class SpeakerFlagsTest {
     }
 
     @Test
-    void namesWhatIsWrong() {
+    void anErrorNamesTheInvalidFlag() {
         for (String bad : List.of(
                 "--ml-bindaddr=node-1",
                 "--ml-bindport=0",

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 public final class VectorCases {
     private VectorCases() {}
 
-    /** The whole file as text; the calling test is skipped where there are no vectors. */
+    /** Returns the file's content. Skips the calling test if the vectors are missing. */
     public static String text(String name) {
         Path file = locate(name);
         assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
@@ -25,7 +25,7 @@ public final class VectorCases {
         }
     }
 
-    /** The whole file; the calling test is skipped where there are no vectors. */
+    /** Returns the parsed file. Skips the calling test if the vectors are missing. */
     public static JsonNode file(String name) {
         try {
             return new ObjectMapper().readTree(text(name));
@@ -34,7 +34,7 @@ public final class VectorCases {
         }
     }
 
-    /** The member {@code cases} of the file, never empty. */
+    /** Returns the file's {@code cases}, which must not be empty. */
     public static JsonNode of(String name) {
         JsonNode cases = file(name).path("cases");
         assertFalse(cases.isEmpty(), () -> name + " has no cases");

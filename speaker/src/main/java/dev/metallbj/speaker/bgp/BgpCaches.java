@@ -45,11 +45,7 @@ final class BgpCaches {
     private final ObjectCache<BFDProfile> profiles;
     private final Map<String, SecretWatch> secrets = new HashMap<>();
 
-    /**
-     * Declares the caches.
-     *
-     * @param onChange runs on the client's thread
-     */
+    /** @param onChange runs on the client's thread */
     BgpCaches(KubernetesClient client, String namespace, Runnable onChange) {
         this.client = client;
         this.namespace = namespace;

@@ -52,7 +52,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public record Scope(
             String namespace, String loadBalancerClass, Optional<String> speakers, String node, String ownPod) {}
 
-    private static final long LOOK_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(10).toNanos();
 
     private final Scope scope;
     private final Informers informers;
@@ -74,7 +74,6 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private volatile Runnable nodeListener = () -> {};
     private volatile Consumer<ParsedConfig> configListener = _ -> {};
 
-    /** Creates the caches, which {@link #start} fills. */
     public ClusterCaches(
             KubernetesClient client, Scope scope, Inbox inbox, ClientMetrics metrics, EventRecorder events) {
 
@@ -100,8 +99,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
                 Selection.in(scope.namespace(), IPAddressPool.class), counted(metrics, this::configChanged));
         ObjectCache<L2Advertisement> advertisements = informers.add(
                 Selection.in(scope.namespace(), L2Advertisement.class), counted(metrics, this::configChanged));
-        this.config = new LastValidConfig(pools, advertisements, metrics, meaning -> {
-            configListener.accept(meaning);
+        this.config = new LastValidConfig(pools, advertisements, metrics, parsed -> {
+            configListener.accept(parsed);
             follower.ifPresent(ClusterFollower::clusterChanged);
         });
         informers.add(Selection.everywhere(Node.class), counted(metrics, change -> {
@@ -263,8 +262,10 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         // Polls are counted instead of time, because the watch makes no progress either while the process is throttled.
         long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
         long end = System.nanoTime() + 3 * nanos;
-        for (long looks = nanos / LOOK_NANOS; looks > 0 && !isReplaced() && System.nanoTime() - end < 0; looks--) {
-            LockSupport.parkNanos(this, LOOK_NANOS);
+        for (long polls = nanos / POLL_INTERVAL_NANOS;
+                polls > 0 && !isReplaced() && System.nanoTime() - end < 0;
+                polls--) {
+            LockSupport.parkNanos(this, POLL_INTERVAL_NANOS);
         }
         return isReplaced();
     }

@@ -22,11 +22,7 @@ final class EndpointTable {
         this.onChange = onChange;
     }
 
-    /**
-     * The endpoints of all slices of a Service.
-     *
-     * @param service namespace/name
-     */
+    /** Returns the endpoints of all slices of the Service with this namespace/name. */
     Endpoints of(String service) {
         List<EndpointSlice> slices = byService.getOrDefault(service, List.of());
         if (slices.size() == 1) {
@@ -44,7 +40,6 @@ final class EndpointTable {
         return anyServing ? new Endpoints(true, nodes, ready) : Endpoints.NONE;
     }
 
-    /** Applies a change of one slice. */
     void accept(Change<EndpointSlice> change) {
         EndpointSlice slice = change.object();
         boolean gone = change.kind() == Change.Kind.DELETED;

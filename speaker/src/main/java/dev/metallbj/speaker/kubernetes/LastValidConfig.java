@@ -24,9 +24,9 @@ final class LastValidConfig {
     private final ClientMetrics metrics;
     private final Consumer<ParsedConfig> listener;
     private volatile boolean changed = true;
-    private volatile Config lastGood = Config.EMPTY;
+    private volatile Config lastValid = Config.EMPTY;
     private volatile boolean isRead;
-    private String lastComplaint = "";
+    private String lastWarning = "";
 
     /** @param listener receives the result of each parse; must not block */
     LastValidConfig(
@@ -51,12 +51,12 @@ final class LastValidConfig {
             changed = false; // The flag is cleared first, so that a concurrent change is parsed next time.
             parse();
         }
-        return lastGood;
+        return lastValid;
     }
 
     /** Returns the last result of {@link #current}. Thread-safe. */
     Config last() {
-        return lastGood;
+        return lastValid;
     }
 
     /** Returns whether {@link #last} was read from the cluster. Thread-safe. */
@@ -65,34 +65,36 @@ final class LastValidConfig {
     }
 
     private void parse() {
-        ParsedConfig meaning = ConfigParser.parse(pools.all(), advertisements.all());
+        ParsedConfig parsed = ConfigParser.parse(pools.all(), advertisements.all());
 
-        switch (meaning) {
+        switch (parsed) {
             case ParsedConfig.Valid(Config config, List<String> warnings) -> {
                 metrics.configLoaded();
-                if (!config.equals(lastGood)) {
-                    lastGood = config;
+                if (!config.equals(lastValid)) {
+                    lastValid = config;
                 }
-                say(
+                warnOnChange(
                         String.join("; ", warnings),
                         "the configuration is in effect, but probably does not work as intended");
             }
             case ParsedConfig.Invalid invalid -> {
                 metrics.configRefused();
-                say(invalid.summary(), "the configuration is invalid; the last valid configuration stays in effect");
+                warnOnChange(
+                        invalid.summary(),
+                        "the configuration is invalid; the last valid configuration stays in effect");
             }
         }
         isRead = true;
-        listener.accept(meaning);
+        listener.accept(parsed);
     }
 
-    private void say(String details, String sentence) {
-        if (!details.isEmpty() && !details.equals(lastComplaint)) {
+    private void warnOnChange(String details, String sentence) {
+        if (!details.isEmpty() && !details.equals(lastWarning)) {
             LOG.atWarn()
                     .addKeyValue("event", "configuration")
                     .addKeyValue("problems", details)
                     .log(sentence);
         }
-        lastComplaint = details;
+        lastWarning = details;
     }
 }

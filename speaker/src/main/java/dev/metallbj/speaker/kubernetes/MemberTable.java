@@ -42,7 +42,7 @@ final class MemberTable {
             pods.put(change.key(), change.object());
         }
         Set<String> before = nodes;
-        nodes = answering();
+        nodes = memberNodes();
         Members present = Members.of(nodes);
         if (!present.equals(members)) {
             members = present;
@@ -54,7 +54,7 @@ final class MemberTable {
      * If no Pod is ready, the running Pods count, so that some node still announces. This happens after all nodes have
      * lost the API server, or while the speaker of a single-node cluster starts.
      */
-    private Set<String> answering() {
+    private Set<String> memberNodes() {
         Set<String> ready = new HashSet<>();
         Set<String> running = new HashSet<>();
         for (PodReadiness pod : pods.values()) {

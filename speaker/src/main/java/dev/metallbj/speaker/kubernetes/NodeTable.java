@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.kubernetes;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.model.Condition;
@@ -33,7 +35,7 @@ final class NodeTable {
         this.onChange = onChange;
     }
 
-    /** As {@link dev.metallbj.speaker.layer2.ownership.ClusterView#hasBeenReady}. */
+    /** Returns whether this speaker's Node has been Ready at any time since the speaker started. */
     boolean hasBeenReady() {
         return hasBeenReady;
     }
@@ -91,7 +93,7 @@ final class NodeTable {
     private static NodeView view(String name, Node node) {
         return new NodeView(
                 name,
-                Metadata.labels(node),
+                requireNonNullElse(node.getMetadata().getLabels(), Map.of()),
                 node.isTrue("NetworkUnavailable"),
                 node.getSpec().unschedulable(),
                 node.ownAddresses());

@@ -23,7 +23,7 @@ public final class PodMembers implements AutoCloseable {
     /** A failed list request is retried within 8 s. */
     private static final long SYNC_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
-    private static final int SHOWN = 20;
+    private static final int MAX_LOGGED_NODES = 20;
 
     private final String namespace;
     private final String labels;
@@ -34,7 +34,7 @@ public final class PodMembers implements AutoCloseable {
     private final ObjectCache<PodReadiness> pods;
     private boolean awaited;
     private long awaitedSince;
-    private boolean givenUp;
+    private boolean timedOut;
 
     /**
      * Creates the watch, which {@link #start} starts.
@@ -81,7 +81,7 @@ public final class PodMembers implements AutoCloseable {
      * thread should poll this after the other caches have synced.
      */
     boolean isSettled() {
-        if (givenUp || pods.synced()) {
+        if (timedOut || pods.synced()) {
             return true;
         }
         long now = nanoTime.getAsLong();
@@ -89,11 +89,11 @@ public final class PodMembers implements AutoCloseable {
             awaited = true;
             awaitedSince = now;
         }
-        givenUp = now - awaitedSince >= SYNC_TIMEOUT;
-        if (givenUp) {
-            sayUnknown("cannot read the speaker Pods");
+        timedOut = now - awaitedSince >= SYNC_TIMEOUT;
+        if (timedOut) {
+            logUnknownMembers("cannot read the speaker Pods");
         }
-        return givenUp;
+        return timedOut;
     }
 
     @Override
@@ -103,21 +103,21 @@ public final class PodMembers implements AutoCloseable {
 
     private void read() {
         if (table.members() instanceof Members.Live(Set<String> nodes)) {
-            say(nodes, Set.of());
+            logMembers(nodes, Set.of());
         } else {
-            sayUnknown("no Pod matches --ml-labels");
+            logUnknownMembers("no Pod matches --ml-labels");
         }
         onChange.run();
     }
 
     private void changed(Set<String> before, Set<String> after) {
         if (pods.synced()) {
-            say(after, before);
+            logMembers(after, before);
             onChange.run();
         }
     }
 
-    private void say(Set<String> present, Set<String> before) {
+    private void logMembers(Set<String> present, Set<String> before) {
         LOG.atInfo()
                 .addKeyValue("event", "members")
                 .addKeyValue("count", present.size())
@@ -126,7 +126,7 @@ public final class PodMembers implements AutoCloseable {
                 .log("nodes with a ready speaker Pod count as members");
     }
 
-    private void sayUnknown(String reason) {
+    private void logUnknownMembers(String reason) {
         LOG.atWarn()
                 .addKeyValue("event", "members")
                 .addKeyValue("namespace", namespace)
@@ -138,7 +138,7 @@ public final class PodMembers implements AutoCloseable {
         return from.stream()
                 .filter(node -> !in.contains(node))
                 .sorted()
-                .limit(SHOWN)
+                .limit(MAX_LOGGED_NODES)
                 .toList();
     }
 }

@@ -94,7 +94,8 @@ final class SpeakerPodTable {
     }
 
     private static String version(Pod pod) {
-        String label = Metadata.labels(pod).getOrDefault(VERSION_LABEL, "");
+        String label = requireNonNullElse(pod.getMetadata().getLabels(), Map.<String, String>of())
+                .getOrDefault(VERSION_LABEL, "");
         return label.isEmpty() ? pod.getSpec().tag(CONTAINER) : label;
     }
 

@@ -20,17 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Does no I/O and is not thread-safe.
  */
 final class LinkTable {
-    private static final class Row {
-        final LinkState state;
-        final boolean excluded;
-        final int listing;
-
-        Row(LinkState state, boolean excluded, int listing) {
-            this.state = state;
-            this.excluded = excluded;
-            this.listing = listing;
-        }
-    }
+    private record Row(LinkState state, boolean excluded, int listing) {}
 
     private record Address(AddressState state, int listing) {}
 
@@ -45,7 +35,6 @@ final class LinkTable {
         this.excludes = excludes;
     }
 
-    /** Adds or updates an interface. */
     void put(LinkState state) {
         Row before = links.get(state.index());
         // A node has hundreds of excluded interfaces, so match each name against the expressions only once.
@@ -69,7 +58,6 @@ final class LinkTable {
         changed |= hadAddresses || before != null && !before.excluded;
     }
 
-    /** Adds or updates an address. */
     void put(AddressState state) {
         Address before = addresses
                 .computeIfAbsent(state.index(), _ -> new HashMap<>())
@@ -77,7 +65,6 @@ final class LinkTable {
         changed |= (before == null || !before.state.equals(state)) && isRelevant(state);
     }
 
-    /** Removes an address. */
     void remove(AddressRemoved removed) {
         Map<IpAddress, Address> byIp = addresses.getOrDefault(removed.index(), Map.of());
         Address before = byIp.get(removed.ip());

@@ -38,11 +38,6 @@ public record Links(List<Link> all, Map<IpAddress, String> local) {
     }
 
     public Optional<Link> byName(String name) {
-        for (Link link : all) {
-            if (link.name().equals(name)) {
-                return Optional.of(link);
-            }
-        }
-        return Optional.empty();
+        return all.stream().filter(link -> link.name().equals(name)).findFirst();
     }
 }

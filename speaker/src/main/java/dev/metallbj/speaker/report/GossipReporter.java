@@ -25,13 +25,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class GossipReporter {
     /** Batches changes, and keeps the report from competing for CPU with the failover that caused it. */
-    private static final Duration DELAY = Duration.ofSeconds(1);
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     /** A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps. */
     private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
 
     /** Only the first live speakers by name report dead peers, so a failure costs few writes in a cluster of any size. */
-    private static final int REPORTERS = 3;
+    private static final int MAX_REPORTERS = 3;
 
     private record Inputs(MemberMeta own, Group group) {}
 
@@ -76,7 +76,7 @@ public final class GossipReporter {
 
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
-            machine.timer().after(DELAY, this::report);
+            machine.timer().after(REPORT_DELAY, this::report);
         }
     }
 
@@ -91,7 +91,7 @@ public final class GossipReporter {
         Group group = current.get().group();
         trackDeadPeers(group);
         boolean isReporter =
-                group.live().stream().filter(peer -> peer.compareTo(node) < 0).count() < REPORTERS;
+                group.live().stream().filter(peer -> peer.compareTo(node) < 0).count() < MAX_REPORTERS;
         reports.election(
                 new ElectionReport(
                         own.rulesInUse(),

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 final class NodeReports {
     /** Limits the writes caused by a flapping link, or by a network plugin that creates an interface for each Pod. */
-    private static final Duration PERIOD = Duration.ofSeconds(3);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(3);
 
     private final String version;
     private final BatchedWrites.Machine machine;
@@ -27,8 +27,8 @@ final class NodeReports {
     private final Map<Source, List<Problem>> problems = new EnumMap<>(Source.class);
     private List<Link> links = List.of();
     private Optional<ElectionReport> election = Optional.empty();
-    private NodeReport told = NodeReport.NONE;
-    private boolean waits;
+    private NodeReport published = NodeReport.NONE;
+    private boolean scheduled;
     private long notBefore;
 
     /** @param listener receives each report that differs from the previous one */
@@ -55,25 +55,25 @@ final class NodeReports {
     }
 
     private void changed() {
-        if (!waits) {
+        if (!scheduled) {
             long wait = notBefore - machine.nanos().getAsLong();
             if (wait > 0) {
-                waits = true;
-                machine.timer().after(Duration.ofNanos(wait), this::tell);
+                scheduled = true;
+                machine.timer().after(Duration.ofNanos(wait), this::publish);
             } else {
-                tell();
+                publish();
             }
         }
     }
 
-    private void tell() {
-        waits = false;
+    private void publish() {
+        scheduled = false;
         List<Problem> all = new ArrayList<>();
         problems.values().forEach(all::addAll);
         NodeReport now = new NodeReport(version, links, all, election);
-        if (!now.equals(told)) {
-            told = now;
-            notBefore = machine.nanos().getAsLong() + PERIOD.toNanos();
+        if (!now.equals(published)) {
+            published = now;
+            notBefore = machine.nanos().getAsLong() + MIN_INTERVAL.toNanos();
             listener.accept(now);
         }
     }

@@ -35,27 +35,27 @@ import java.util.function.Supplier;
  */
 public final class SpeakerReports implements AnnouncedServices {
     /** A speaker that is still starting after this time may be blocked, so it reports its state anyway. */
-    private static final Duration LONG_START = Duration.ofSeconds(20);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
     private final KubernetesClient client;
     private final String namespace;
     private final String node;
     private final String pod;
-    private final Supplier<Optional<String>> seenUid;
+    private final Supplier<Optional<String>> cachedPodUid;
     private final Supplier<Optional<String>> nodeUid;
     private final BatchedWrites.Machine machine;
     private final StatusSynchronizer.Context context;
     private final Layer2Statuses statuses;
     private final ConfigurationReport configuration;
     private final Set<String> awayFromHome = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean awayTold = new AtomicBoolean();
+    private final AtomicBoolean awayReportScheduled = new AtomicBoolean();
     private final NodeReports nodeReports;
     private final ClientMetrics metrics;
     private volatile Optional<GossipReporter> gossip = Optional.empty();
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
     private List<String> bgpWarnings = List.of();
-    private boolean configurationBegun;
+    private boolean configurationStarted;
     private Optional<String> podUid = Optional.empty();
 
     /**
@@ -63,7 +63,7 @@ public final class SpeakerReports implements AnnouncedServices {
      *
      * @param namespace the operator's namespace
      * @param pod the name of this speaker's Pod, which owns the statuses; if empty, they have no owner
-     * @param seenUid the Pod's UID if it is cached; otherwise the Pod is read once
+     * @param cachedPodUid the Pod's UID if it is cached; otherwise the Pod is read once
      * @param nodeUid the Node's UID if it is cached
      * @param metrics counts failed writes
      */
@@ -72,7 +72,7 @@ public final class SpeakerReports implements AnnouncedServices {
             String namespace,
             String node,
             String pod,
-            Supplier<Optional<String>> seenUid,
+            Supplier<Optional<String>> cachedPodUid,
             Supplier<Optional<String>> nodeUid,
             String version,
             ClientMetrics metrics) {
@@ -81,7 +81,7 @@ public final class SpeakerReports implements AnnouncedServices {
         this.node = node;
         this.pod = pod;
         this.metrics = metrics;
-        this.seenUid = seenUid;
+        this.cachedPodUid = cachedPodUid;
         this.nodeUid = nodeUid;
         this.machine = BatchedWrites.Machine.onOneThread("speaker-reports");
         this.context = new StatusSynchronizer.Context(client, namespace, node, machine);
@@ -89,7 +89,7 @@ public final class SpeakerReports implements AnnouncedServices {
         this.configuration =
                 new ConfigurationReport(client, namespace, Component.speaker(node), machine, InstantSource.system());
         this.nodeReports = new NodeReports(version, machine, configuration::node);
-        machine.timer().after(LONG_START, this::beginConfiguration);
+        machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
     /** Starts to report the election inputs, given the values of the speaker's flags. Call it once. */
@@ -105,10 +105,10 @@ public final class SpeakerReports implements AnnouncedServices {
     }
 
     /** Reports the result of parsing the pools and L2Advertisements. */
-    public void read(ParsedConfig meaning) {
+    public void read(ParsedConfig parsed) {
         machine.owner().execute(() -> {
-            layer2 = Optional.of(meaning);
-            sayConfiguration();
+            layer2 = Optional.of(parsed);
+            reportConfiguration();
         });
     }
 
@@ -118,12 +118,12 @@ public final class SpeakerReports implements AnnouncedServices {
         machine.owner().execute(() -> {
             bgpProblems = problems;
             bgpWarnings = warnings;
-            sayConfiguration();
+            reportConfiguration();
         });
     }
 
-    private void sayConfiguration() {
-        layer2.ifPresent(meaning -> configuration.read(meaning.with(bgpProblems, bgpWarnings)));
+    private void reportConfiguration() {
+        layer2.ifPresent(parsed -> configuration.read(parsed.with(bgpProblems, bgpWarnings)));
     }
 
     /** Creates the writer of this node's BGP status objects. Call it once. */
@@ -149,9 +149,9 @@ public final class SpeakerReports implements AnnouncedServices {
     @Override
     public void awayFromHome(String service, boolean isAway) {
         boolean changed = isAway ? awayFromHome.add(service) : awayFromHome.remove(service);
-        if (changed && awayTold.compareAndSet(false, true)) {
+        if (changed && awayReportScheduled.compareAndSet(false, true)) {
             machine.owner().execute(() -> {
-                awayTold.set(false); // Clear this first, so that a concurrent change is reported again.
+                awayReportScheduled.set(false); // Clear this first, so that a concurrent change is reported again.
                 configuration.awayFromHome(awayFromHome);
             });
         }
@@ -195,7 +195,7 @@ public final class SpeakerReports implements AnnouncedServices {
             nodeReports.problems(source, present);
             // Without its gossip port the speaker never finishes starting, so the report must not wait for that.
             if (present.stream().anyMatch(problem -> problem.kind().equals("GossipBindFailed"))) {
-                beginConfiguration();
+                startConfigurationReport();
             }
         });
     }
@@ -203,12 +203,12 @@ public final class SpeakerReports implements AnnouncedServices {
     @Override
     public void allDecided() {
         statuses.start();
-        machine.owner().execute(this::beginConfiguration);
+        machine.owner().execute(this::startConfigurationReport);
     }
 
-    private void beginConfiguration() {
-        if (!configurationBegun) {
-            configurationBegun = true;
+    private void startConfigurationReport() {
+        if (!configurationStarted) {
+            configurationStarted = true;
             configuration.begin(Licence.always(client));
         }
     }
@@ -221,7 +221,7 @@ public final class SpeakerReports implements AnnouncedServices {
 
     private Optional<String> podUid() {
         if (podUid.isEmpty()) {
-            podUid = seenUid.get().or(this::readUid);
+            podUid = cachedPodUid.get().or(this::readUid);
         }
         return podUid;
     }
@@ -234,8 +234,8 @@ public final class SpeakerReports implements AnnouncedServices {
                     .withName(pod)
                     .get();
             return Optional.ofNullable(read).map(found -> found.getMetadata().getUid());
-        } catch (KubernetesClientException failed) {
-            if (Failure.of(failed) == Failure.SERVER) {
+        } catch (KubernetesClientException e) {
+            if (Failure.of(e) == Failure.SERVER) {
                 return Optional.empty(); // The next batch retries.
             }
             return Optional.of("");

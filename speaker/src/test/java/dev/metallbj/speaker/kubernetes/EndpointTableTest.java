@@ -27,7 +27,7 @@ class EndpointTableTest {
     private final EndpointTable table = new EndpointTable(changed::add);
 
     @Test
-    void sumsUpAllSlicesOfAService() {
+    void aggregatesAllSlicesOfAService() {
         set("web-a", "web", new Endpoint("node-1", READY), new Endpoint("node-3", GONE));
         set("web-b", "web", new Endpoint("node-2", STOPPING), new Endpoint("", EndpointConditions.UNKNOWN));
         assertEquals(new Endpoints(true, Set.of("node-1", "node-2"), Set.of("node-1")), table.of("default/web"));
@@ -36,7 +36,7 @@ class EndpointTableTest {
     }
 
     @Test
-    void anEndpointThatBeginsToEndIsNews() {
+    void aTerminatingEndpointIsAChange() {
         set("web-a", "web", new Endpoint("node-1", READY));
         changed.clear();
         set("web-a", "web", new Endpoint("node-1", STOPPING));
@@ -45,7 +45,7 @@ class EndpointTableTest {
     }
 
     @Test
-    void whatCannotMatterWakesNobody() {
+    void anIrrelevantUpdateIsNotAChange() {
         set("web-a", "web", new Endpoint("node-1", READY));
         changed.clear();
         set("web-a", "web", new Endpoint("node-1", READY), new Endpoint("node-1", STOPPING));
@@ -53,7 +53,7 @@ class EndpointTableTest {
     }
 
     @Test
-    void aSliceThatGoesOrChangesItsServiceIsForgotten() {
+    void forgetsADeletedOrRelabeledSlice() {
         set("web-a", "web", new Endpoint("node-1", READY));
         set("web-a", "dns", new Endpoint("node-1", READY));
         assertEquals(Endpoints.NONE, table.of("default/web"));
@@ -63,7 +63,7 @@ class EndpointTableTest {
     }
 
     @Test
-    void aSliceOfNobodyIsNobodys() {
+    void ignoresASliceWithoutAServiceLabel() {
         set("web-a", "", new Endpoint("node-1", READY));
         assertEquals(List.of(), changed);
         set("web-a", "web", new Endpoint("node-1", READY));

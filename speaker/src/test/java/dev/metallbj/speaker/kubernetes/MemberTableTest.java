@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MemberTableTest {
     private static final String READY = "'phase': 'Running', 'conditions': [{'type': 'Ready', 'status': 'True'}]";
     private static final String NOT_READY = READY.replace("True", "False");
-    private static final String ENDING = "'deletionTimestamp': '2026-01-01T00:00:05Z'";
+    private static final String TERMINATING = "'deletionTimestamp': '2026-01-01T00:00:05Z'";
 
     private final List<String> changes = new ArrayList<>();
     private final MemberTable table =
@@ -33,16 +33,16 @@ class MemberTableTest {
         assertEquals(List.of("[] > []", "[] > [node-a]", "[node-a] > []"), changes);
     }
 
-    /** A node after the other: the old Pod is told to end, ends, and a new one starts and is ready at last. */
+    /** The old Pod is deleted and terminates, and then a new one starts and becomes ready. */
     @Test
     void aRollingUpdateLeavesAndReturnsOnce() {
         accept(Change.Kind.ADDED, "a", "", READY);
         accept(Change.Kind.ADDED, "b", "", READY);
         changes.clear();
-        accept(Change.Kind.UPDATED, "a", ENDING, READY);
+        accept(Change.Kind.UPDATED, "a", TERMINATING, READY);
         assertMembers("node-b");
-        accept(Change.Kind.UPDATED, "a", ENDING, NOT_READY);
-        accept(Change.Kind.DELETED, "a", ENDING, NOT_READY);
+        accept(Change.Kind.UPDATED, "a", TERMINATING, NOT_READY);
+        accept(Change.Kind.DELETED, "a", TERMINATING, NOT_READY);
         accept(Change.Kind.ADDED, "a", "", "'phase': 'Pending'");
         accept(Change.Kind.UPDATED, "a", "", NOT_READY);
         assertMembers("node-b");
@@ -57,13 +57,13 @@ class MemberTableTest {
         accept(Change.Kind.ADDED, "b", "", READY);
         accept(Change.Kind.ADDED, "b2", "", "'phase': 'Pending'");
         accept(Change.Kind.UPDATED, "b2", "", READY);
-        accept(Change.Kind.UPDATED, "b", ENDING, READY);
-        accept(Change.Kind.DELETED, "b", ENDING, NOT_READY);
+        accept(Change.Kind.UPDATED, "b", TERMINATING, READY);
+        accept(Change.Kind.DELETED, "b", TERMINATING, NOT_READY);
         assertMembers("node-a", "node-b");
     }
 
     @Test
-    void whoHasEndedOrLostItsNodeIsNone() {
+    void failedAndUnreadyPodsAreNotMembers() {
         accept(Change.Kind.ADDED, "a", "", READY);
         accept(Change.Kind.ADDED, "b", "", "'phase': 'Failed', 'reason': 'Evicted'");
         accept(Change.Kind.ADDED, "c", "", NOT_READY);
@@ -71,9 +71,9 @@ class MemberTableTest {
         assertMembers("node-a");
     }
 
-    /** Otherwise a control plane that was cut off from its nodes would take every address away when it is back. */
+    /** Otherwise, a control plane that lost all of its nodes would withdraw every IP when it reconnects. */
     @Test
-    void whereNoneIsReadyThoseThatRunCount() {
+    void runningPodsCountIfNoneIsReady() {
         accept(Change.Kind.ADDED, "a", "", READY);
         accept(Change.Kind.ADDED, "b", "", READY);
         accept(Change.Kind.ADDED, "c", "", "'phase': 'Pending'");
@@ -81,7 +81,7 @@ class MemberTableTest {
         assertMembers("node-b");
         accept(Change.Kind.UPDATED, "b", "", NOT_READY);
         assertMembers("node-a", "node-b");
-        accept(Change.Kind.UPDATED, "b", ENDING, NOT_READY);
+        accept(Change.Kind.UPDATED, "b", TERMINATING, NOT_READY);
         assertMembers("node-a");
         accept(Change.Kind.UPDATED, "c", "", READY);
         assertMembers("node-c");
@@ -91,7 +91,7 @@ class MemberTableTest {
         assertEquals(Members.of(Set.of(nodes)), table.members());
     }
 
-    /** Of a Pod that runs on the node with the first letter of its name. */
+    /** Applies a change of a Pod. The first letter of its name selects its node. */
     private void accept(Change.Kind kind, String name, String metadata, String status) {
         String json = "{'metadata': {'namespace': 'metallb-system', 'name': '" + name + "'"
                 + (metadata.isEmpty() ? "" : ", " + metadata) + "}, 'spec': {'nodeName': 'node-" + name.charAt(0)
@@ -99,8 +99,8 @@ class MemberTableTest {
         try {
             PodReadiness pod = new ObjectMapper().readValue(json.replace('\'', '"'), PodReadiness.class);
             table.accept(new Change<>(kind, "metallb-system/" + name, pod));
-        } catch (JsonProcessingException wrong) {
-            throw new IllegalArgumentException(json, wrong);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(json, e);
         }
     }
 }

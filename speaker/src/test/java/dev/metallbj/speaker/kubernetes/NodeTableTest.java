@@ -18,14 +18,14 @@ class NodeTableTest {
     private final NodeTable table = new NodeTable("node-1", changes::incrementAndGet);
 
     @Test
-    void heartbeatsAreNoChange() throws JsonProcessingException {
+    void aHeartbeatIsNotAChange() throws JsonProcessingException {
         accept(Change.Kind.ADDED, "'lastHeartbeatTime': 'one', 'status': 'False'");
         accept(Change.Kind.UPDATED, "'lastHeartbeatTime': 'two', 'status': 'False'");
         assertEquals(1, changes.get());
     }
 
     @Test
-    void networkStateAndDeletionAre() throws JsonProcessingException {
+    void networkStateAndDeletionAreChanges() throws JsonProcessingException {
         accept(Change.Kind.ADDED, "'status': 'Unknown'");
         assertTrue(table.all().stream().noneMatch(node -> node.networkUnavailable()));
         accept(Change.Kind.UPDATED, "'status': 'True'");
@@ -36,14 +36,14 @@ class NodeTableTest {
     }
 
     @Test
-    void onceReadyIsReadyForGood() throws JsonProcessingException {
+    void hasBeenReadyStaysTrue() throws JsonProcessingException {
         acceptNode("node-1", "'conditions': [{'type': 'Ready', 'status': 'False'}]");
         acceptNode("node-2", "'conditions': [{'type': 'Ready', 'status': 'True'}]");
         assertFalse(table.hasBeenReady());
         changes.set(0);
         acceptNode("node-1", "'conditions': [{'type': 'Ready', 'status': 'True'}]");
         assertTrue(table.hasBeenReady());
-        assertEquals(1, changes.get(), "the speaker has to be woken");
+        assertEquals(1, changes.get(), "the announcer is notified");
         acceptNode("node-1", "'conditions': [{'type': 'Ready', 'status': 'Unknown'}]");
         assertTrue(table.hasBeenReady());
         assertEquals(2, changes.get(), "NotReady ends a stand-in");

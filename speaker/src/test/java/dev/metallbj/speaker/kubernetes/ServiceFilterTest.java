@@ -37,7 +37,7 @@ class ServiceFilterTest {
     }
 
     @Test
-    void theHomeOfItsAddressesIsReadWithTheRevisionOfTheService() throws JsonProcessingException {
+    void aHomeNodeWithoutARevisionUsesThatOfTheService() throws JsonProcessingException {
         assertEquals(Optional.of(new HomeNode("node-1", 40)), home("node-1@40"));
         assertEquals(Optional.of(new HomeNode("node-1", 77)), home("node-1"));
         assertEquals(Optional.empty(), home(""));
@@ -53,7 +53,7 @@ class ServiceFilterTest {
     }
 
     @Test
-    void leavesAloneWhatIsNotOurs() throws JsonProcessingException {
+    void ignoresOtherTypesAndLoadBalancerClasses() throws JsonProcessingException {
         assertEquals("notLoadBalancer", absent("", "{" + META + ", 'spec': {'type': 'NodePort'}, " + ADDRESS + "}"));
         assertEquals("notLoadBalancer", absent("", "{" + META + "}"));
         String classless = "{" + META + ", 'spec': {'type': 'LoadBalancer'}, " + ADDRESS + "}";
@@ -66,7 +66,7 @@ class ServiceFilterTest {
     }
 
     @Test
-    void saysWhyThereIsNothingToAnnounce() throws JsonProcessingException {
+    void reportsAMissingOrInvalidIp() throws JsonProcessingException {
         assertEquals("noIPAllocated", absent("", "{" + META + ", 'spec': {'type': 'LoadBalancer'}}"));
         assertEquals(
                 "invalidIP",

@@ -14,7 +14,7 @@ class ServiceRevisionsTest {
     private final ServiceRevisions revisions = new ServiceRevisions();
 
     @Test
-    void knowsTheNewestServiceAndTheNewestHome() {
+    void tracksTheNewestObjectAndHomeNodeDecision() {
         assertNewest(0, 0);
         added(service(70, "node-1@40"));
         added(service(60, "node-2@50"));
@@ -27,7 +27,7 @@ class ServiceRevisionsTest {
     }
 
     @Test
-    void aStoreThatWasRestoredBeginsAnew() {
+    void revisionsGoBackAfterAnEtcdRestore() {
         added(service(9_000, "node-1@8000"));
         updated(service(9_000, "node-1@8000"), service(500, "node-1@400"));
         assertNewest(500, 400);

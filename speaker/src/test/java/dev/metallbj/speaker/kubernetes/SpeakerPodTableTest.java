@@ -48,7 +48,7 @@ class SpeakerPodTableTest {
     }
 
     @Test
-    void whatDoesNotMatterIsNoChange() {
+    void anIrrelevantUpdateIsNotAChange() {
         added("speaker-a", Parts.PLAIN);
         updated("speaker-a", Parts.PLAIN.metadata("'resourceVersion': '7', 'labels': {'x': 'y'}"));
         updated("speaker-a", Parts.PLAIN.metadata("'deletionTimestamp': '2026-01-01T00:00:05Z'"));
@@ -75,7 +75,7 @@ class SpeakerPodTableTest {
     }
 
     @Test
-    void theLabelComesFirst() {
+    void theVersionLabelOverridesTheImageTag() {
         added("speaker-a", Parts.PLAIN.metadata("'labels': {'app.kubernetes.io/version': '0.15.3'}"));
         assertEquals("0.15.3", only().version());
         updated("speaker-a", Parts.PLAIN.metadata("'labels': {'app.kubernetes.io/version': ''}"));
@@ -105,7 +105,7 @@ class SpeakerPodTableTest {
                 "'phase': 'Running', 'podIPs': [{'ip': 'nonsense'}], 'podIP': ''",
             },
             quoteCharacter = '"')
-    void whoCannotLiveDoesNotCount(String status) {
+    void ignoresAPodThatHasFinishedOrHasNoIp(String status) {
         added("speaker-a", Parts.PLAIN.status(status));
         assertTrue(table.all().isEmpty());
         updated("speaker-a", Parts.PLAIN);
@@ -116,13 +116,13 @@ class SpeakerPodTableTest {
     }
 
     @Test
-    void notBoundToANodeDoesNotCount() {
+    void ignoresAnUnscheduledPod() {
         added("speaker-a", Parts.PLAIN.spec("'containers': []"));
         assertTrue(table.all().isEmpty());
     }
 
     @Test
-    void theOldFieldOfOneAddressWillDo() {
+    void fallsBackToThePodIpField() {
         added("speaker-a", Parts.PLAIN.status("'phase': 'Running', 'podIP': '192.0.2.9'"));
         assertEquals(List.of(IpAddress.parse("192.0.2.9")), only().addresses());
     }
@@ -139,7 +139,7 @@ class SpeakerPodTableTest {
     }
 
     @Test
-    void oneThatIsBeingDeletedCountsAsLongAsThereIsNoOther() {
+    void aTerminatingPodCountsUntilThereIsAnother() {
         String leaving = "2026-01-03T00:00:00Z', 'deletionTimestamp': '2026-01-04T00:00:00Z";
         added("speaker-leaving", pod("1.0", leaving, "'phase': 'Running'"));
         assertEquals("1.0", only().version());
@@ -148,14 +148,14 @@ class SpeakerPodTableTest {
     }
 
     @Test
-    void aPodOfTheSameNameOnAnotherNodeLeavesTheFirst() {
+    void aPodRecreatedOnAnotherNodeReplacesTheOldOne() {
         added("speaker-a", Parts.PLAIN);
         updated("speaker-a", Parts.PLAIN.spec("'nodeName': 'node-2', 'containers': []"));
         assertEquals("node-2", only().node());
     }
 
     @Test
-    void everyNodeHasItsOwn() {
+    void keepsOnePodForEachNode() {
         added("speaker-a", Parts.PLAIN);
         added("speaker-b", Parts.PLAIN.spec("'nodeName': 'node-2', 'containers': []"));
         assertEquals(
@@ -197,8 +197,8 @@ class SpeakerPodTableTest {
         try {
             Pod pod = new ObjectMapper().readValue(json.replace('\'', '"'), Pod.class);
             table.accept(new Change<>(kind, "metallb-system/" + name, pod));
-        } catch (JsonProcessingException wrong) {
-            throw new IllegalArgumentException(json, wrong);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(json, e);
         }
     }
 }

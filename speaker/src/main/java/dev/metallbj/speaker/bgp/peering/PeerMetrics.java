@@ -32,7 +32,6 @@ public final class PeerMetrics {
     private final CounterFamily bfdUps;
     private final CounterFamily bfdDowns;
 
-    /** Registers the metrics. */
     public PeerMetrics(Metrics metrics) {
         up = metrics.gauge("metallb_bgp_session_up", "1 if the BGP session is established, else 0", LABELS);
         announced = metrics.gauge(

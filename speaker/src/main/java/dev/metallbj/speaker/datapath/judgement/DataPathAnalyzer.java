@@ -132,24 +132,15 @@ public final class DataPathAnalyzer {
 
     // This checks only IPv4, because an IPv6 interface always has an address and IPv6 has no rp_filter.
     private void checkPool(Pool pool, Interfaces advertisedOn) {
-        List<Link> on = new ArrayList<>();
-        for (Link link : snapshot.links()) {
-            if (link.carriesArp() && advertisedOn.contains(link.name())) {
-                on.add(link);
-            }
-        }
+        List<Link> on = snapshot.links().stream()
+                .filter(link -> link.carriesArp() && advertisedOn.contains(link.name()))
+                .toList();
         if (!hasV4(pool) || on.isEmpty()) {
             return;
         }
-        List<Link> inSubnet = new ArrayList<>();
-        for (Link link : on) {
-            if (isInSubnetOf(link, pool)) {
-                inSubnet.add(link);
-            }
-        }
-        for (Link link : inSubnet) {
-            checkReturnPath(link);
-        }
+        List<Link> inSubnet =
+                on.stream().filter(link -> isInSubnetOf(link, pool)).toList();
+        inSubnet.forEach(this::checkReturnPath);
         if (inSubnet.isEmpty()) {
             addSubnetHint(pool, on);
         }
@@ -199,12 +190,9 @@ public final class DataPathAnalyzer {
     }
 
     private boolean hasV4(Link link) {
-        for (LocalAddress address : snapshot.addresses()) {
-            if (address.interfaceName().equals(link.name()) && address.ip().isV4()) {
-                return true;
-            }
-        }
-        return false;
+        return snapshot.addresses().stream()
+                .anyMatch(address -> address.interfaceName().equals(link.name())
+                        && address.ip().isV4());
     }
 
     private boolean isInSubnetOf(Link link, Pool pool) {
@@ -226,21 +214,11 @@ public final class DataPathAnalyzer {
 
     private static boolean overlaps(Cidr network, Pool pool) {
         IpRange range = network.range();
-        for (IpRange one : pool.ranges()) {
-            if (one.family() == range.family() && one.overlaps(range)) {
-                return true;
-            }
-        }
-        return false;
+        return pool.ranges().stream().anyMatch(other -> other.family() == range.family() && other.overlaps(range));
     }
 
     private static boolean hasV4(Pool pool) {
-        for (IpRange range : pool.ranges()) {
-            if (range.family() == IpFamily.IPV4) {
-                return true;
-            }
-        }
-        return false;
+        return pool.ranges().stream().anyMatch(range -> range.family() == IpFamily.IPV4);
     }
 
     private void add(Risk risk, String subject, String text, String remedy) {

@@ -27,23 +27,23 @@ final class Capture {
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final int STACK_BYTES = 256 * 1024;
     private static final int FOREVER = -1;
-    private static final long JOIN_MILLIS = 1_500;
+    private static final long JOIN_TIMEOUT_MILLIS = 1_500;
 
     private final Protocol protocol;
-    private final CaptureDependencies wiring;
+    private final CaptureDependencies dependencies;
     private final PcapHandle handle;
     private final Thread thread;
-    private final FrameHandler answerer;
+    private final FrameHandler handler;
     private String filter;
     private volatile boolean closing;
     private volatile boolean failed;
 
-    private Capture(Protocol protocol, Link link, String filter, PcapHandle handle, CaptureDependencies wiring) {
+    private Capture(Protocol protocol, Link link, String filter, PcapHandle handle, CaptureDependencies dependencies) {
         this.protocol = protocol;
-        this.wiring = wiring;
+        this.dependencies = dependencies;
         this.handle = handle;
         this.filter = filter;
-        this.answerer = new FrameHandler(protocol.responder(link), wiring, this::send);
+        this.handler = new FrameHandler(protocol.responder(link), dependencies, this::send);
         this.thread =
                 new Thread(null, this::run, protocol.name().toLowerCase(Locale.ROOT) + "-" + link.name(), STACK_BYTES);
         thread.setDaemon(true);
@@ -56,7 +56,7 @@ final class Capture {
      * @param filter an expression from {@link Protocol#filter}
      * @throws PcapNativeException with libpcap's message, if the interface is down or removed, or access is denied
      */
-    static Capture open(Protocol protocol, Link link, String filter, CaptureDependencies wiring)
+    static Capture open(Protocol protocol, Link link, String filter, CaptureDependencies dependencies)
             throws PcapNativeException {
         PcapHandle handle = new PcapHandle.Builder(link.name())
                 .snaplen(protocol.snapLength())
@@ -72,14 +72,14 @@ final class Capture {
             handle.close();
             throw new PcapNativeException(String.valueOf(e.getMessage()), e);
         }
-        Capture capture = new Capture(protocol, link, filter, handle, wiring);
+        Capture capture = new Capture(protocol, link, filter, handle, dependencies);
         capture.thread.start();
         return capture;
     }
 
     /** Updates the interface's name and addresses. The handle stays bound to its index. */
     void identify(Link link) {
-        answerer.identify(protocol.responder(link));
+        handler.identify(protocol.responder(link));
     }
 
     /**
@@ -109,7 +109,7 @@ final class Capture {
             handle.sendPacket(frame, length);
             return true;
         } catch (PcapNativeException | NotOpenException _) {
-            wiring.metrics().sendFailed();
+            dependencies.metrics().sendFailed();
             return false;
         }
     }
@@ -119,7 +119,7 @@ final class Capture {
         closing = true;
         try {
             handle.breakLoop();
-            thread.join(JOIN_MILLIS);
+            thread.join(JOIN_TIMEOUT_MILLIS);
         } catch (NotOpenException _) {
             return;
         } catch (InterruptedException _) {
@@ -137,7 +137,7 @@ final class Capture {
     private void run() {
         try {
             LongSupplier capturedMillis = () -> handle.getTimestamp().getTime();
-            handle.loop(FOREVER, (RawPacketListener) frame -> answerer.accept(frame, capturedMillis));
+            handle.loop(FOREVER, (RawPacketListener) frame -> handler.accept(frame, capturedMillis));
         } catch (InterruptedException _) {
             // This is how libpcap reports breakLoop.
         } catch (PcapNativeException | NotOpenException e) {
@@ -145,7 +145,7 @@ final class Capture {
         }
         if (!closing) {
             failed = true;
-            wiring.onFailure().run();
+            dependencies.onFailure().run();
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** The metrics for reply latency and for dropped frames by reason. Thread-safe; recording does not allocate. */
 public final class CaptureMetrics {
-    private static final List<Duration> ANSWER_BOUNDS = List.of(
+    private static final List<Duration> LATENCY_BUCKETS = List.of(
             Duration.ofNanos(10_000),
             Duration.ofNanos(20_000),
             Duration.ofNanos(50_000),
@@ -26,8 +26,8 @@ public final class CaptureMetrics {
             Duration.ofMillis(20),
             Duration.ofMillis(100));
 
-    private final Histogram arpAnswers;
-    private final Histogram ndpAnswers;
+    private final Histogram arpLatency;
+    private final Histogram ndpLatency;
     private final Map<Verdict, Counter> unanswered = new EnumMap<>(Verdict.class);
     private final Counter fenced;
     private final Counter shed;
@@ -36,7 +36,7 @@ public final class CaptureMetrics {
     private final Counter sendFailed;
     private final Counter broken;
 
-    /** Declares {@code metallb_layer2_frames_dropped{reason}} and {@code metallb_layer2_answer_duration_seconds{protocol}}. */
+    /** Registers the metrics. */
     public CaptureMetrics(Metrics metrics) {
         CounterFamily family = metrics.counter(
                 "metallb_layer2_frames_dropped",
@@ -56,15 +56,15 @@ public final class CaptureMetrics {
         HistogramFamily answers = metrics.histogram(
                 "metallb_layer2_answer_duration_seconds",
                 "Time from capturing an ARP or NDP request until the kernel accepts the reply",
-                ANSWER_BOUNDS,
+                LATENCY_BUCKETS,
                 "protocol");
-        arpAnswers = answers.series("arp");
-        ndpAnswers = answers.series("ndp");
+        arpLatency = answers.series("arp");
+        ndpLatency = answers.series("ndp");
     }
 
     /** Records the time from receiving a request until its reply was sent. */
     void replied(Protocol protocol, long nanos) {
-        (protocol == Protocol.ARP ? arpAnswers : ndpAnswers).observe(nanos);
+        (protocol == Protocol.ARP ? arpLatency : ndpLatency).observe(nanos);
     }
 
     /** @param verdict any value except {@link Verdict#ANSWER} */

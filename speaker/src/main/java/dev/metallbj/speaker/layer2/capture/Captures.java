@@ -21,11 +21,11 @@ public final class Captures implements OpenLinks {
     private boolean watchesIpv6;
     private long lastFollow;
 
-    public Captures(CaptureDependencies wiring) {
+    public Captures(CaptureDependencies dependencies) {
         setLibraryPath();
         MissingCapabilityLogger capability = new MissingCapabilityLogger();
-        arp = new ProtocolCaptures(Protocol.ARP, wiring, capability);
-        ndp = new ProtocolCaptures(Protocol.NDP, wiring, capability);
+        arp = new ProtocolCaptures(Protocol.ARP, dependencies, capability);
+        ndp = new ProtocolCaptures(Protocol.NDP, dependencies, capability);
     }
 
     /** Changes the kernel filters only when the set of blocks does. */

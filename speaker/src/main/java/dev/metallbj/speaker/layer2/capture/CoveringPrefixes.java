@@ -46,7 +46,7 @@ final class CoveringPrefixes {
         return disjoint;
     }
 
-    // Joining every pair of neighbours that shares at least this many bits leaves at most `limit` groups.
+    // Returns the prefix length at which joining all neighbors that share it leaves at most {@code limit} groups.
     private static int shortestPrefixToJoin(List<Cidr> disjoint, int limit) {
         int[] shared = new int[disjoint.size() - 1];
         for (int i = 0; i < shared.length; i++) {
@@ -73,7 +73,7 @@ final class CoveringPrefixes {
         return sharedBits(outer, inner) == outer.prefixLength();
     }
 
-    // How many leading bits two blocks have in common, at most the shorter prefix length.
+    // Returns how many leading bits two blocks have in common, at most the shorter prefix length.
     private static int sharedBits(Cidr a, Cidr b) {
         int same = sameBits(a.base(), b.base()) - (a.base().isV4() ? MAPPED_BITS : 0);
         return Math.min(same, Math.min(a.prefixLength(), b.prefixLength()));

@@ -35,14 +35,14 @@ public final class FrameHandler {
         boolean send(byte[] frame, int length);
     }
 
-    private final CaptureDependencies wiring;
+    private final CaptureDependencies dependencies;
     private final Sender sender;
     private final byte[] reply;
-    private final ReplyAllowance spare = new ReplyAllowance();
+    private final ReplyAllowance allowance = new ReplyAllowance();
     private volatile Responder responder;
 
-    public FrameHandler(Responder responder, CaptureDependencies wiring, Sender sender) {
-        this.wiring = wiring;
+    public FrameHandler(Responder responder, CaptureDependencies dependencies, Sender sender) {
+        this.dependencies = dependencies;
         this.sender = sender;
         this.reply = new byte[responder.replyLength()];
         this.responder = responder;
@@ -62,59 +62,60 @@ public final class FrameHandler {
     public void accept(byte[] frame, LongSupplier capturedMillis) {
         try {
             handle(frame, capturedMillis);
-        } catch (RuntimeException defect) {
+        } catch (RuntimeException e) {
             // This would be a bug, but it must not end the loop that replies for all IPs.
-            wiring.metrics().broken();
-            LOG.debug("frame not handled", defect);
+            dependencies.metrics().broken();
+            LOG.debug("frame not handled", e);
         }
     }
 
     private void handle(byte[] frame, LongSupplier capturedMillis) {
-        long begun = wiring.nanoTime().getAsLong();
-        wiring.stops().capturing(begun);
-        Announcements announced = wiring.published().get();
+        long startedAt = dependencies.nanoTime().getAsLong();
+        dependencies.stops().capturing(startedAt);
+        Announcements announced = dependencies.published().get();
         Responder current = responder;
         int length = EthernetFrame.withoutPriority(frame, frame.length);
         Verdict verdict = current.respond(frame, length, announced, reply);
         if (verdict == Verdict.ANSWER) {
-            answer(frame, announced, capturedMillis, begun);
+            sendReply(frame, announced, capturedMillis, startedAt);
         } else {
-            wiring.metrics().unanswered(verdict);
+            dependencies.metrics().unanswered(verdict);
         }
         if (current.isForeignClaim(frame, length, announced)) {
             Claim.read(frame, length, current.interfaceName()).ifPresent(claim -> report(claim, announced));
         }
     }
 
-    private void answer(byte[] frame, Announcements announced, LongSupplier capturedMillis, long begun) {
+    private void sendReply(byte[] frame, Announcements announced, LongSupplier capturedMillis, long startedAt) {
         boolean isArp = EthernetFrame.etherType(frame) == EthernetFrame.TYPE_ARP;
         long high = isArp ? 0 : NdpView.targetHigh(frame);
         long low = isArp ? IpMap.lowOfIpv4(ArpView.targetIp(frame)) : NdpView.targetLow(frame);
         AddressCounters counters = announced.counters(high, low);
         counters.requests().increment();
-        long now = wiring.nanoTime().getAsLong();
-        if (wiring.stops().anySince(announced.turnNanos(), now)
+        long now = dependencies.nanoTime().getAsLong();
+        if (dependencies.stops().anySince(announced.turnNanos(), now)
                 || announced.asksForFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
-            wiring.metrics().fenced();
+            dependencies.metrics().fenced();
         } else if (announced.isOfAnother(high, low, now, capturedMillis)) {
-            wiring.metrics().otherOwner();
-        } else if (now - wiring.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !spare.take(now)) {
-            wiring.metrics().shed();
+            dependencies.metrics().otherOwner();
+        } else if (now - dependencies.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !allowance.take(now)) {
+            dependencies.metrics().shed();
         } else if (sender.send(reply, reply.length)) {
             counters.responses().increment();
-            wiring.metrics()
+            dependencies
+                    .metrics()
                     .replied(
                             isArp ? Protocol.ARP : Protocol.NDP,
-                            wiring.nanoTime().getAsLong() - begun);
+                            dependencies.nanoTime().getAsLong() - startedAt);
         }
     }
 
     private void report(Claim claim, Announcements announced) {
         if (claim.form().isGratuitous()) {
-            announced.claimed(claim.ip(), wiring.nanoTime().getAsLong());
+            announced.claimed(claim.ip(), dependencies.nanoTime().getAsLong());
         }
-        if (!wiring.claims().test(claim)) {
-            wiring.metrics().claimDropped();
+        if (!dependencies.claims().test(claim)) {
+            dependencies.metrics().claimDropped();
         }
     }
 }

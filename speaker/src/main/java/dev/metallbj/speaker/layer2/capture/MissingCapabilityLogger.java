@@ -13,15 +13,15 @@ final class MissingCapabilityLogger {
     private static final int CAP_NET_RAW = 13;
     private static final String EFFECTIVE = "CapEff:";
 
-    private boolean said;
+    private boolean logged;
 
     /** Returns whether the capability is missing, which explains every failure to open. Logs it the first time. */
     boolean explains(String error) {
         if (hasNetRaw()) {
             return false;
         }
-        if (!said) {
-            said = true;
+        if (!logged) {
+            logged = true;
             LOG.atError()
                     .addKeyValue("error", error)
                     .log("the capability CAP_NET_RAW is missing, so the speaker cannot reply to ARP requests; grant it"

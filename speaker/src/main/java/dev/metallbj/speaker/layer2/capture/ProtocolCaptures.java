@@ -28,7 +28,7 @@ final class ProtocolCaptures {
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
-    private static final long STABLE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long STABLE_CAPTURE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private static final class Slot {
         int failures;
@@ -39,7 +39,7 @@ final class ProtocolCaptures {
         Link link;
         long retryAt = Long.MIN_VALUE;
         long openedAt;
-        boolean complained;
+        boolean failureLogged;
 
         Slot(Link link) {
             this.link = link;
@@ -47,17 +47,17 @@ final class ProtocolCaptures {
     }
 
     private final Protocol protocol;
-    private final CaptureDependencies wiring;
+    private final CaptureDependencies dependencies;
     private final MissingCapabilityLogger capability;
     private final Map<Integer, Slot> slots = new HashMap<>();
     private String filter;
     private List<Cidr> filtered = List.of();
 
     /** @param capability shared by both protocols, so that a missing capability is logged once */
-    ProtocolCaptures(Protocol protocol, CaptureDependencies wiring, MissingCapabilityLogger capability) {
+    ProtocolCaptures(Protocol protocol, CaptureDependencies dependencies, MissingCapabilityLogger capability) {
         this.protocol = protocol;
         this.capability = capability;
-        this.wiring = wiring;
+        this.dependencies = dependencies;
         this.filter = protocol.filter(List.of());
     }
 
@@ -130,7 +130,7 @@ final class ProtocolCaptures {
         if (link.equals(slot.link)) {
             return;
         }
-        if (isAnother(slot.link, link)) {
+        if (isDifferentInterface(slot.link, link)) {
             close(slot);
         }
         if (slot.capture != null) {
@@ -143,14 +143,14 @@ final class ProtocolCaptures {
     }
 
     // The kernel reuses indexes. If both the name and the MAC address differ, this is not the handle's interface.
-    private static boolean isAnother(Link before, Link now) {
+    private static boolean isDifferentInterface(Link before, Link now) {
         return !before.name().equals(now.name()) && !before.mac().equals(now.mac());
     }
 
     private long keepOpen(Slot slot, long now) {
         if (slot.capture != null && slot.capture.hasFailed()) {
             close(slot);
-            if (now - slot.openedAt > STABLE_NANOS) {
+            if (now - slot.openedAt > STABLE_CAPTURE_NANOS) {
                 // The interface was probably recreated under the same name.
                 slot.failures = 0;
                 slot.retryAt = now;
@@ -170,16 +170,16 @@ final class ProtocolCaptures {
 
     private void open(Slot slot, long now) {
         try {
-            slot.capture = Capture.open(protocol, slot.link, filter, wiring);
+            slot.capture = Capture.open(protocol, slot.link, filter, dependencies);
             slot.openedAt = now;
-            slot.complained = false;
+            slot.failureLogged = false;
             LOG.atInfo()
                     .addKeyValue("interface", slot.link.name())
                     .addKeyValue("mac", slot.link.mac().toString())
                     .log("listening for " + protocol);
         } catch (PcapNativeException e) {
             retryLater(slot, now);
-            complain(slot, String.valueOf(e.getMessage()));
+            logFailure(slot, String.valueOf(e.getMessage()));
         }
     }
 
@@ -207,10 +207,10 @@ final class ProtocolCaptures {
         }
     }
 
-    // Logs a missing capability once in all, although it affects every attempt, and any other failure once each.
-    private void complain(Slot slot, String error) {
-        if (!capability.explains(error) && !slot.complained) {
-            slot.complained = true;
+    // Logs a missing capability once for all interfaces, and any other failure once for each interface.
+    private void logFailure(Slot slot, String error) {
+        if (!capability.explains(error) && !slot.failureLogged) {
+            slot.failureLogged = true;
             LOG.atWarn()
                     .addKeyValue("interface", slot.link.name())
                     .addKeyValue("error", error)

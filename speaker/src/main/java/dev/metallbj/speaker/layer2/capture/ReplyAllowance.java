@@ -12,7 +12,7 @@ final class ReplyAllowance {
     /** At about 7 µs per reply, this uses less than 1 ms of the 10 ms that a 100m limit allows per window. */
     static final int PER_WINDOW = 100;
 
-    private long begun;
+    private long windowStart;
     private int taken;
 
     /**
@@ -21,8 +21,8 @@ final class ReplyAllowance {
      * @param now monotonic nanoseconds
      */
     boolean take(long now) {
-        if (now - begun >= WINDOW_NANOS) {
-            begun = now;
+        if (now - windowStart >= WINDOW_NANOS) {
+            windowStart = now;
             taken = 0;
         }
         if (taken >= PER_WINDOW) {

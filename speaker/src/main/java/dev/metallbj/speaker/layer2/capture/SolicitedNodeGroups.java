@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SolicitedNodeGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SolicitedNodeGroups.class);
-    private static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long RETRY_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final IpAddress FIRST_GROUP = IpAddress.parse("ff02::1:ff00:0");
     private static final int LAST_24_BITS = 0xff_ffff;
@@ -61,7 +61,7 @@ final class SolicitedNodeGroups {
     private Map<Object, Link> open = Map.of();
     private List<Announcement> announced = List.of();
     private long retryAt = OpenLinks.NEVER;
-    private boolean complained;
+    private boolean failureLogged;
 
     /**
      * Applies the interfaces that are open for NDP.
@@ -103,8 +103,8 @@ final class SolicitedNodeGroups {
         for (Membership membership : wanted) {
             all &= joined.containsKey(membership) || join(membership);
         }
-        complained &= !all;
-        retryAt = all ? OpenLinks.NEVER : now + RETRY_NANOS;
+        failureLogged &= !all;
+        retryAt = all ? OpenLinks.NEVER : now + RETRY_INTERVAL_NANOS;
     }
 
     private Set<Membership> wanted() {
@@ -150,7 +150,7 @@ final class SolicitedNodeGroups {
             joined.put(membership, join(group, networkInterface(membership.opening, link)));
             return true;
         } catch (IOException | RuntimeException e) { // The exception is unchecked if the kernel has no IPv6.
-            complain(link, e);
+            logFailure(link, e);
             return false;
         }
     }
@@ -198,9 +198,9 @@ final class SolicitedNodeGroups {
     }
 
     // Logs a failure. It is not fatal, because solicitations still arrive unless the switch snoops MLD.
-    private void complain(Link link, Exception e) {
-        if (!complained) {
-            complained = true;
+    private void logFailure(Link link, Exception e) {
+        if (!failureLogged) {
+            failureLogged = true;
             LOG.atWarn()
                     .addKeyValue("interface", link.name())
                     .addKeyValue("error", String.valueOf(e.getMessage()))

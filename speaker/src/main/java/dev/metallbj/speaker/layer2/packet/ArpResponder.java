@@ -27,7 +27,7 @@ public final class ArpResponder implements Responder {
         if (format != Verdict.VALID) {
             return format;
         }
-        Verdict verdict = judge(frame, announced);
+        Verdict verdict = decide(frame, announced);
         if (verdict == Verdict.ANSWER) {
             ArpWriter.reply(
                     reply, frame, announced.mac(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName, mac));
@@ -60,7 +60,7 @@ public final class ArpResponder implements Responder {
         return EthernetFrame.MIN_LENGTH;
     }
 
-    private Verdict judge(byte[] frame, AnnouncedAddresses announced) {
+    private Verdict decide(byte[] frame, AnnouncedAddresses announced) {
         if (isOwn(frame)) {
             return Verdict.OWN_FRAME;
         }

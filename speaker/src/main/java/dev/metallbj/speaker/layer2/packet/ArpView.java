@@ -68,17 +68,17 @@ public final class ArpView {
         return NetworkOrder.readU16(frame, OPERATION);
     }
 
-    /** The 48 bits of the sender hardware address, as in {@link MacAddress#bits}. */
+    /** Returns the sender hardware address, as in {@link MacAddress#bits}. */
     public static long senderMac(byte[] frame) {
         return NetworkOrder.readU48(frame, SENDER_MAC);
     }
 
-    /** The four bytes of the sender protocol address in network order; 0 in a probe (RFC 5227 section 2.1.1). */
+    /** Returns the sender protocol address in network order; 0 in a probe (RFC 5227 section 2.1.1). */
     public static int senderIp(byte[] frame) {
         return NetworkOrder.readU32(frame, SENDER_IP);
     }
 
-    /** The four bytes of the target protocol address in network order. */
+    /** Returns the target protocol address in network order. */
     public static int targetIp(byte[] frame) {
         return NetworkOrder.readU32(frame, TARGET_IP);
     }

@@ -22,8 +22,8 @@ public final class ArpWriter {
      * @param mac the MAC address of the replying interface
      */
     public static void reply(byte[] out, byte[] request, long mac) {
-        long asker = ArpView.senderMac(request);
-        write(out, asker, mac, ArpView.REPLY, ArpView.targetIp(request), asker, ArpView.senderIp(request));
+        long requester = ArpView.senderMac(request);
+        write(out, requester, mac, ArpView.REPLY, ArpView.targetIp(request), requester, ArpView.senderIp(request));
     }
 
     /** Writes a broadcast gratuitous request (RFC 5227 section 2.3: ARP Announcement). */

@@ -73,7 +73,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
      * Returns whether a frame that is valid ARP or NDP is a
      * {@link Form#PASSAGE_TEST}. Does not allocate.
      */
-    private static boolean isPassageTest(byte[] frame) {
+    private static boolean isSpoofCheck(byte[] frame) {
         if (!EthernetFrame.isUnicast(frame)) {
             return false;
         }
@@ -82,18 +82,18 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
                     && ArpView.isGratuitous(frame)
                     && ArpView.senderMac(frame) != EthernetFrame.source(frame);
         }
-        long said = NdpView.linkLayerAddress(frame);
+        long advertised = NdpView.linkLayerAddress(frame);
         return NdpView.type(frame) == NdpView.ADVERTISEMENT
                 && !NdpView.isSolicited(frame)
-                && said != NdpView.NONE
-                && said != EthernetFrame.source(frame);
+                && advertised != NdpView.NONE
+                && advertised != EthernetFrame.source(frame);
     }
 
     private static Optional<Claim> readArp(byte[] frame, String interfaceName) {
         if (ArpView.senderIp(frame) == 0) {
             return Optional.empty();
         }
-        if (isPassageTest(frame)) {
+        if (isSpoofCheck(frame)) {
             return Optional.of(ofSender(frame, Form.PASSAGE_TEST, interfaceName));
         }
         boolean gratuitous = ArpView.isGratuitous(frame);
@@ -118,7 +118,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
     private static Optional<Claim> readNdp(byte[] frame, String interfaceName) {
         if (NdpView.type(frame) == NdpView.ADVERTISEMENT) {
             Form form = NdpView.isSolicited(frame) ? Form.SOLICITED_ADVERTISEMENT : Form.UNSOLICITED_ADVERTISEMENT;
-            return Optional.of(ofTarget(frame, isPassageTest(frame) ? Form.PASSAGE_TEST : form, interfaceName));
+            return Optional.of(ofTarget(frame, isSpoofCheck(frame) ? Form.PASSAGE_TEST : form, interfaceName));
         }
         return NdpView.isFromNobody(frame)
                 ? Optional.of(ofTarget(frame, Form.DUPLICATE_ADDRESS_DETECTION, interfaceName))
@@ -127,11 +127,11 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
 
     // Without a link-layer address option, the Ethernet source applies (RFC 4861 section 4.4).
     private static Claim ofTarget(byte[] frame, Form form, String interfaceName) {
-        long said = NdpView.linkLayerAddress(frame);
+        long advertised = NdpView.linkLayerAddress(frame);
         long station = EthernetFrame.source(frame);
         return new Claim(
                 new IpAddress(NdpView.targetHigh(frame), NdpView.targetLow(frame)),
-                new MacAddress(said == NdpView.NONE ? station : said),
+                new MacAddress(advertised == NdpView.NONE ? station : advertised),
                 new MacAddress(station),
                 form,
                 interfaceName);

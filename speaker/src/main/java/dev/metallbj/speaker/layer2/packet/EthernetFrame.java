@@ -33,12 +33,12 @@ public final class EthernetFrame {
 
     private EthernetFrame() {}
 
-    /** The 48 bits of the destination, as in {@link MacAddress#bits}. */
+    /** Returns the destination, as in {@link MacAddress#bits}. */
     public static long destination(byte[] frame) {
         return NetworkOrder.readU48(frame, 0);
     }
 
-    /** The 48 bits of the source, as in {@link MacAddress#bits}. */
+    /** Returns the source, as in {@link MacAddress#bits}. */
     public static long source(byte[] frame) {
         return NetworkOrder.readU48(frame, SOURCE);
     }

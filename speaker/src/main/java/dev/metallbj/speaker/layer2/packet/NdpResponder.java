@@ -38,10 +38,10 @@ public final class NdpResponder implements Responder {
         if (format != Verdict.VALID) {
             return format;
         }
-        Verdict verdict = judge(frame, announced);
+        Verdict verdict = decide(frame, announced);
         if (verdict == Verdict.ANSWER) {
-            long said = announced.mac(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName, mac);
-            NdpWriter.answer(reply, frame, asker(frame), sourceHigh, sourceLow, said);
+            long address = announced.mac(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName, mac);
+            NdpWriter.answer(reply, frame, requester(frame), sourceHigh, sourceLow, address);
             EthernetFrame.writeSource(reply, mac);
         }
         return verdict;
@@ -64,14 +64,14 @@ public final class NdpResponder implements Responder {
         return NdpWriter.LENGTH;
     }
 
-    private Verdict judge(byte[] frame, AnnouncedAddresses announced) {
+    private Verdict decide(byte[] frame, AnnouncedAddresses announced) {
         if (isOwn(frame)) {
             return Verdict.OWN_FRAME;
         }
         if (NdpView.type(frame) != NdpView.SOLICITATION) {
             return Verdict.NOT_A_REQUEST;
         }
-        if (!isForUs(frame)) {
+        if (!isAddressedHere(frame)) {
             return Verdict.OTHER_DESTINATION;
         }
         if (hasIpv4Target(frame)) {
@@ -79,23 +79,23 @@ public final class NdpResponder implements Responder {
         }
         Presence presence = announced.presence(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName);
         return switch (presence) {
-            case HERE -> asker(frame) == NdpView.NONE ? Verdict.NO_LINK_LAYER_ADDRESS : Verdict.ANSWER;
+            case HERE -> requester(frame) == NdpView.NONE ? Verdict.NO_LINK_LAYER_ADDRESS : Verdict.ANSWER;
             case ELSEWHERE -> Verdict.OTHER_INTERFACE;
             case NOWHERE -> Verdict.NOT_ANNOUNCED;
         };
     }
 
     // Kernels send a unicast solicitation before a cache entry expires.
-    private boolean isForUs(byte[] frame) {
+    private boolean isAddressedHere(byte[] frame) {
         long destination = EthernetFrame.destination(frame);
         return destination == mac || destination >>> 32 == IPV6_GROUP;
     }
 
     /** Returns the source link-layer address, or the Ethernet source if a unicast solicitation omits that option. */
-    private long asker(byte[] frame) {
-        long said = NdpView.linkLayerAddress(frame);
-        boolean mayLeaveItOut = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;
-        return said == NdpView.NONE && mayLeaveItOut ? EthernetFrame.source(frame) : said;
+    private long requester(byte[] frame) {
+        long address = NdpView.linkLayerAddress(frame);
+        boolean isOptionOptional = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;
+        return address == NdpView.NONE && isOptionOptional ? EthernetFrame.source(frame) : address;
     }
 
     /** An IPv4-mapped target (::ffff:0:0/96) has the same key as an IPv4 address, for which only ARP may reply. */

@@ -47,27 +47,24 @@ public final class NdpView {
 
     private NdpView() {}
 
-    /** {@link #SOLICITATION} or {@link #ADVERTISEMENT}. */
+    /** Returns {@link #SOLICITATION} or {@link #ADVERTISEMENT}. */
     public static int type(byte[] frame) {
         return frame[TYPE] & 0xff;
     }
 
-    /** Upper half of the IPv6 source address; both halves are 0 in duplicate address detection. */
+    /** Returns the upper half of the IPv6 source address; both halves are 0 in duplicate address detection. */
     public static long sourceHigh(byte[] frame) {
         return NetworkOrder.readU64(frame, IP_SOURCE);
     }
 
-    /** Lower half of the IPv6 source address. */
     public static long sourceLow(byte[] frame) {
         return NetworkOrder.readU64(frame, IP_SOURCE + 8);
     }
 
-    /** Upper half of the target address. */
     public static long targetHigh(byte[] frame) {
         return NetworkOrder.readU64(frame, TARGET);
     }
 
-    /** Lower half of the target address. */
     public static long targetLow(byte[] frame) {
         return NetworkOrder.readU64(frame, TARGET + 8);
     }
@@ -95,7 +92,7 @@ public final class NdpView {
         return NetworkOrder.readU16(frame, PAYLOAD_LENGTH);
     }
 
-    /** The Ethernet address in the first option of the type, or {@link #NONE}. */
+    /** Returns the Ethernet address in the first option of the type, or {@link #NONE}. */
     static long option(byte[] frame, int type) {
         int end = ICMP + payloadLength(frame);
         int at = OPTIONS;

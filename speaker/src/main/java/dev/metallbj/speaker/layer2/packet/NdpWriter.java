@@ -37,18 +37,19 @@ public final class NdpWriter {
      * one. A reply to duplicate address detection has the flag, because all hosts should use this node.
      *
      * @param solicitation a {@link Verdict#VALID} solicitation, in another array than {@code out}
-     * @param asker the sender's MAC address; ignored if the source is the unspecified address
+     * @param requester the sender's MAC address; ignored if the source is the unspecified address
      * @param sourceHigh the upper half of the interface's link-local address, which is the reply's source
      * @param mac the interface's MAC address
      */
-    public static void answer(byte[] out, byte[] solicitation, long asker, long sourceHigh, long sourceLow, long mac) {
+    public static void answer(
+            byte[] out, byte[] solicitation, long requester, long sourceHigh, long sourceLow, long mac) {
         long targetHigh = NdpView.targetHigh(solicitation);
         long targetLow = NdpView.targetLow(solicitation);
         if (NdpView.isFromNobody(solicitation)) {
             unsolicitedAdvertisement(out, mac, sourceHigh, sourceLow, targetHigh, targetLow);
             return;
         }
-        addresses(out, asker, mac, sourceHigh, sourceLow);
+        addresses(out, requester, mac, sourceHigh, sourceLow);
         destination(out, NdpView.sourceHigh(solicitation), NdpView.sourceLow(solicitation));
         message(out, NdpView.ADVERTISEMENT, NdpView.SOLICITED, targetHigh, targetLow);
         finish(out, NdpView.TARGET_LINK_LAYER, mac);
@@ -70,11 +71,17 @@ public final class NdpWriter {
      * Writes a solicitation to one MAC address and the target IP itself, as kernels do before a cache entry expires
      * (RFC 4861 section 7.3.3), in {@link #LENGTH} bytes.
      *
-     * @param asked the destination MAC address
+     * @param destinationMac the destination MAC address
      */
     public static void unicastSolicitation(
-            byte[] out, long asked, long mac, long sourceHigh, long sourceLow, long targetHigh, long targetLow) {
-        addresses(out, asked, mac, sourceHigh, sourceLow);
+            byte[] out,
+            long destinationMac,
+            long mac,
+            long sourceHigh,
+            long sourceLow,
+            long targetHigh,
+            long targetLow) {
+        addresses(out, destinationMac, mac, sourceHigh, sourceLow);
         destination(out, targetHigh, targetLow);
         message(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
         finish(out, NdpView.SOURCE_LINK_LAYER, mac);

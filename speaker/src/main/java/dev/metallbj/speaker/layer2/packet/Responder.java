@@ -7,7 +7,6 @@ package dev.metallbj.speaker.layer2.packet;
  * frame's content. The caller must check that the snapshot is recent enough to reply from.
  */
 public sealed interface Responder permits ArpResponder, NdpResponder {
-    /** Name of the interface. */
     String interfaceName();
 
     /**

@@ -17,7 +17,7 @@ public final class RouteMessageDecoder {
     static final int HEADER_LENGTH = 16;
     static final int LINK_LENGTH = 16;
     static final int ADDRESS_LENGTH = 8;
-    static final int NEIGHBOUR_LENGTH = 12;
+    static final int NEIGHBOR_LENGTH = 12;
 
     static final int NLMSG_ERROR = 2;
     static final int NLMSG_DONE = 3;
@@ -87,7 +87,7 @@ public final class RouteMessageDecoder {
             case NLMSG_ERROR -> readAcknowledgement(bytes, body, end, sequence, sink);
             case RTM_NEWLINK, RTM_DELLINK -> readLink(bytes, body, end, type == RTM_DELLINK, sink);
             case RTM_NEWADDR, RTM_DELADDR -> readAddress(bytes, body, end, type == RTM_DELADDR, sink);
-            case RTM_NEWNEIGH -> readNeighbour(bytes, body, end, sink);
+            case RTM_NEWNEIGH -> readNeighbor(bytes, body, end, sink);
             default -> true;
         };
     }
@@ -192,8 +192,8 @@ public final class RouteMessageDecoder {
         return true;
     }
 
-    private static boolean readNeighbour(ByteBuffer bytes, int body, int end, Consumer<RouteMessage> sink) {
-        if (end - body < NEIGHBOUR_LENGTH) {
+    private static boolean readNeighbor(ByteBuffer bytes, int body, int end, Consumer<RouteMessage> sink) {
+        if (end - body < NEIGHBOR_LENGTH) {
             return false;
         }
         Optional<IpFamily> family = family(bytes.get(body));
@@ -202,7 +202,7 @@ public final class RouteMessageDecoder {
         }
         Optional<IpAddress> ip = Optional.empty();
         Optional<MacAddress> mac = Optional.empty();
-        AttributeReader attributes = new AttributeReader(bytes, body + NEIGHBOUR_LENGTH, end);
+        AttributeReader attributes = new AttributeReader(bytes, body + NEIGHBOR_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
                 case NDA_DST -> ip = ip(attributes, family.get());

@@ -60,7 +60,7 @@ public final class RouteRequest {
 
     /** Requests the neighbor tables of both families. */
     public static byte[] neighbours(int sequence) {
-        return begin(RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessageDecoder.NEIGHBOUR_LENGTH);
+        return begin(RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessageDecoder.NEIGHBOR_LENGTH);
     }
 
     /** Requests only an acknowledgement, which wakes the thread that is blocked on the same socket. */

@@ -22,7 +22,7 @@ import org.pcap4j.core.PcapNativeException;
 import org.pcap4j.core.Pcaps;
 import org.pcap4j.packet.namednumber.DataLinkType;
 
-/** Real frames through the real libpcap: its compiler and its filter machine, which is the kernel's. */
+/** Compiles the ARP filter with libpcap and runs frames through its BPF interpreter. */
 class ArpFilterIT {
     private static final long CLIENT = 0x0200_5e10_0001L;
     private static final int CLIENT_IP = ip("192.0.2.1");
@@ -44,7 +44,7 @@ class ArpFilterIT {
     }
 
     @Test
-    void questionsAndClaimsForOursPass() throws Exception {
+    void passesRequestsAndClaimsForPoolIps() throws Exception {
         try (Compiled filter = compile(List.of(new Cidr(IpAddress.parse("198.51.100.0"), 24)))) {
             assertTrue(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, ip(OURS))));
             assertTrue(filter.passes(arp(ArpView.REPLY, ip(OURS), CLIENT_IP)));
@@ -52,18 +52,20 @@ class ArpFilterIT {
         }
     }
 
-    /** A filter that changed with each question would lose the questions of clients. */
+    /** Replacing the filter for each probe would lose requests from clients. */
     @Test
-    void answersToOurOwnQuestionsPass() throws Exception {
+    void passesRepliesToProbes() throws Exception {
         try (Compiled filter = compile(List.of(new Cidr(IpAddress.parse("198.51.100.0"), 24)))) {
             assertTrue(filter.passes(arp(ArpView.REPLY, CLIENT_IP, 0)));
-            assertFalse(filter.passes(arp(ArpView.REPLY, CLIENT_IP, ip("192.0.2.2"))), "to the kernel's");
+            assertFalse(
+                    filter.passes(arp(ArpView.REPLY, CLIENT_IP, ip("192.0.2.2"))),
+                    "a reply to the kernel's own request");
             assertFalse(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, 0)));
         }
     }
 
     @Test
-    void everythingElseIsKeptAway() throws Exception {
+    void dropsUnrelatedFrames() throws Exception {
         try (Compiled filter = compile(List.of(
                 new Cidr(IpAddress.parse("198.51.100.64"), 26), new Cidr(IpAddress.parse("203.0.113.9"), 32)))) {
             assertFalse(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, ip("198.51.100.63"))));

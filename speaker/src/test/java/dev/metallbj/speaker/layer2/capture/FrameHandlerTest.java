@@ -42,118 +42,118 @@ class FrameHandlerTest {
     private final Metrics metrics = new Metrics();
     private Announcements announced = AnnouncementsOf.addresses(metrics, ANNOUNCED, ANNOUNCED_IPV6);
     private final List<Claim> claims = new ArrayList<>();
-    private final List<ArpPacket> answers = new ArrayList<>();
+    private final List<ArpPacket> replies = new ArrayList<>();
     private long now;
     private long sendTakes;
-    private final PauseDetector stops = new PauseDetector(0);
+    private final PauseDetector pauses = new PauseDetector(0);
     private long gossipDueAt = Long.MAX_VALUE;
     private long captured;
     private boolean linkWorks = true;
     private boolean claimsFit = true;
-    private final CaptureDependencies wiring = new CaptureDependencies(
-            () -> announced, this::claim, new CaptureMetrics(metrics), () -> {}, () -> now, stops, () -> gossipDueAt);
-    private final FrameHandler answerer = new FrameHandler(new ArpResponder("eth0", OURS), wiring, this::send);
+    private final CaptureDependencies dependencies = new CaptureDependencies(
+            () -> announced, this::claim, new CaptureMetrics(metrics), () -> {}, () -> now, pauses, () -> gossipDueAt);
+    private final FrameHandler handler = new FrameHandler(new ArpResponder("eth0", OURS), dependencies, this::send);
 
     @Test
-    void answersAndCounts() throws IOException {
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size());
-        assertEquals(OURS, answers.getFirst().senderMac());
-        assertEquals(IpAddress.parse(ANNOUNCED), answers.getFirst().senderIp());
-        assertEquals(CLIENT, answers.getFirst().destination());
+    void repliesAndCounts() throws IOException {
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(1, replies.size());
+        assertEquals(OURS, replies.getFirst().senderMac());
+        assertEquals(IpAddress.parse(ANNOUNCED), replies.getFirst().senderIp());
+        assertEquals(CLIENT, replies.getFirst().destination());
         assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1");
         assertCounted("metallb_layer2_responses_sent{ip=\"" + ANNOUNCED + "\"} 1");
     }
 
     @Test
-    void howLongAnAnswerTakesIsCountedByProtocol() throws IOException {
+    void recordsReplyLatencyByProtocol() throws IOException {
         sendTakes = 150_000;
-        answerer.accept(request(ANNOUNCED), () -> captured);
+        handler.accept(request(ANNOUNCED), () -> captured);
         String arp = "metallb_layer2_answer_duration_seconds_bucket{protocol=\"arp\",le=";
         assertCounted(arp + "\"0.0001\"} 0");
         assertCounted(arp + "\"0.0002\"} 1");
         assertCounted("metallb_layer2_answer_duration_seconds_sum{protocol=\"arp\"} 0.00015");
         assertCounted("metallb_layer2_answer_duration_seconds_count{protocol=\"ndp\"} 0");
         linkWorks = false;
-        answerer.accept(request(ANNOUNCED), () -> captured);
+        handler.accept(request(ANNOUNCED), () -> captured);
         assertCounted("metallb_layer2_answer_duration_seconds_count{protocol=\"arp\"} 1");
     }
 
     @Test
-    void anAnswerThatCouldNotBeSentIsNotCountedAsSent() throws IOException {
+    void aFailedReplyIsNotCountedAsSent() throws IOException {
         linkWorks = false;
-        answerer.accept(request(ANNOUNCED), () -> captured);
+        handler.accept(request(ANNOUNCED), () -> captured);
         assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1");
         assertTrue(!scrape().contains("metallb_layer2_responses_sent"));
     }
 
     @Test
-    void countsWhyItIsSilent() throws IOException {
-        answerer.accept(request("198.51.100.78"), () -> captured);
-        answerer.accept(Arrays.copyOf(request(ANNOUNCED), 30), () -> captured);
+    void countsDroppedFramesByReason() throws IOException {
+        handler.accept(request("198.51.100.78"), () -> captured);
+        handler.accept(Arrays.copyOf(request(ANNOUNCED), 30), () -> captured);
         byte[] own = request(ANNOUNCED);
         OURS.writeTo(own, MacAddress.LENGTH);
-        answerer.accept(own, () -> captured);
+        handler.accept(own, () -> captured);
         assertCounted("metallb_layer2_frames_dropped{reason=\"not_announced\"} 1");
         assertCounted("metallb_layer2_frames_dropped{reason=\"truncated\"} 1");
         assertCounted("metallb_layer2_frames_dropped{reason=\"own_frame\"} 1");
-        assertEquals(0, answers.size());
+        assertEquals(0, replies.size());
     }
 
-    /** IEEE 802.1Q: VLAN ID 0 is no VLAN. */
+    /** In IEEE 802.1Q, a tag with VLAN ID 0 carries only a priority. */
     @Test
-    void aPriorityMakesNoDifferenceAndAVlanDoes() throws IOException {
-        answerer.accept(tagged(request(ANNOUNCED), 0x8100, 0), () -> captured);
-        answerer.accept(tagged(request(ANNOUNCED), 0x88a8, 0xe000), () -> captured);
-        assertEquals(2, answers.size());
-        assertEquals(CLIENT, answers.getFirst().destination());
+    void acceptsPriorityTagsAndDropsVlanTags() throws IOException {
+        handler.accept(tagged(request(ANNOUNCED), 0x8100, 0), () -> captured);
+        handler.accept(tagged(request(ANNOUNCED), 0x88a8, 0xe000), () -> captured);
+        assertEquals(2, replies.size());
+        assertEquals(CLIENT, replies.getFirst().destination());
         byte[] claim = new byte[EthernetFrame.MIN_LENGTH];
         ArpWriter.gratuitousReply(claim, CLIENT.bits(), ip(ANNOUNCED));
-        answerer.accept(tagged(claim, 0x8100, 0xa000), () -> captured);
+        handler.accept(tagged(claim, 0x8100, 0xa000), () -> captured);
         assertEquals(1, claims.size());
 
-        answerer.accept(tagged(request(ANNOUNCED), 0x8100, 0xa005), () -> captured);
-        answerer.accept(tagged(tagged(request(ANNOUNCED), 0x8100, 5), 0x8100, 0), () -> captured);
-        answerer.accept(Arrays.copyOf(tagged(request(ANNOUNCED), 0x8100, 0), 17), () -> captured);
-        assertEquals(2, answers.size());
+        handler.accept(tagged(request(ANNOUNCED), 0x8100, 0xa005), () -> captured);
+        handler.accept(tagged(tagged(request(ANNOUNCED), 0x8100, 5), 0x8100, 0), () -> captured);
+        handler.accept(Arrays.copyOf(tagged(request(ANNOUNCED), 0x8100, 0), 17), () -> captured);
+        assertEquals(2, replies.size());
         assertCounted("metallb_layer2_frames_dropped{reason=\"vlan_tagged\"} 3");
     }
 
     @Test
-    void handsOnClaimsAndCountsThoseThatDoNotFit() throws IOException {
+    void queuesClaimsAndCountsOverflow() throws IOException {
         byte[] claim = new byte[EthernetFrame.MIN_LENGTH];
         ArpWriter.gratuitousReply(claim, CLIENT.bits(), ip(ANNOUNCED));
-        answerer.accept(claim, () -> captured);
+        handler.accept(claim, () -> captured);
         assertEquals(
                 List.of(new Claim(IpAddress.parse(ANNOUNCED), CLIENT, Claim.Form.GRATUITOUS_REPLY, "eth0")), claims);
         claimsFit = false;
-        answerer.accept(claim, () -> captured);
+        handler.accept(claim, () -> captured);
         assertCounted("metallb_layer2_frames_dropped{reason=\"claim_queue_full\"} 1");
     }
 
     @Test
-    void answersWithTheNewMacAfterAChange() {
+    void repliesWithTheNewMacAfterAChange() {
         MacAddress changed = MacAddress.parse("02:00:5e:10:00:99");
-        answerer.identify(new ArpResponder("eth0", changed));
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(changed, answers.getFirst().senderMac());
+        handler.identify(new ArpResponder("eth0", changed));
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(changed, replies.getFirst().senderMac());
     }
 
     @Test
-    void noBytesMakeItThrow() {
+    void mutatedFramesCauseNoException() {
         Random random = new Random(11);
         for (int i = 0; i < 50_000; i++) {
             byte[] frame = request(ANNOUNCED);
             for (int j = random.nextInt(6); j >= 0; j--) {
                 frame[random.nextInt(frame.length)] = (byte) random.nextInt();
             }
-            answerer.accept(Arrays.copyOf(frame, random.nextInt(65)), () -> captured);
+            handler.accept(Arrays.copyOf(frame, random.nextInt(65)), () -> captured);
         }
-        assertTrue(answers.size() > 100, "most mutations are somewhere in the padding: " + answers.size());
+        assertTrue(replies.size() > 100, "most mutations are somewhere in the padding: " + replies.size());
     }
 
     @Test
-    void anArpAnswerAllocatesNothing() {
+    void anArpReplyDoesNotAllocate() {
         assertAllocatesNothing(new ArpResponder("eth0", OURS), request(ANNOUNCED), request("198.51.100.78"));
     }
 
@@ -176,7 +176,7 @@ class FrameHandlerTest {
                         new CaptureMetrics(new Metrics()),
                         () -> {},
                         () -> now,
-                        stops,
+                        pauses,
                         () -> gossipDueAt),
                 (_, _) -> ++sent[0] > 0);
         LongSupplier capturedNever = () -> captured;
@@ -195,14 +195,14 @@ class FrameHandlerTest {
     }
 
     @Test
-    void ipv6IsAnsweredCountedAndFencedAsIpv4() throws IOException {
+    void handlesIpv6LikeIpv4() throws IOException {
         String ip = ANNOUNCED_IPV6;
-        stops.countAbove(200);
+        pauses.countAbove(200);
         IpAddress local = IpAddress.parse("fe80::2");
         List<NdpPacket> advertised = new ArrayList<>();
         FrameHandler ndp = new FrameHandler(
                 new NdpResponder("eth0", OURS, local),
-                wiring,
+                dependencies,
                 (frame, length) -> NdpPacket.decode(frame, length) instanceof NdpPacket.Decoded.Valid(NdpPacket packet)
                         && advertised.add(packet));
         ndp.accept(solicitation(ip), () -> captured);
@@ -213,7 +213,7 @@ class FrameHandlerTest {
         ndp.accept(Arrays.copyOf(solicitation(ip), 60), () -> captured);
         now = 201;
         ndp.accept(solicitation(ip), () -> captured);
-        assertEquals(1, advertised.size(), "the loop stands still: others may have taken over");
+        assertEquals(1, advertised.size(), "after a pause, another node may have taken over");
         assertCounted("metallb_layer2_requests_received{ip=\"2001:db8::1\"} 2");
         assertCounted("metallb_layer2_responses_sent{ip=\"2001:db8::1\"} 1");
         assertCounted("metallb_layer2_frames_dropped{reason=\"not_announced\"} 1");
@@ -227,65 +227,65 @@ class FrameHandlerTest {
     }
 
     @Test
-    void aSetFromBeforeAStopIsNotAnsweredFrom() throws IOException {
-        stops.countAbove(200);
+    void doesNotReplyFromASnapshotTakenBeforeAPause() throws IOException {
+        pauses.countAbove(200);
         now = 200;
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size());
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(1, replies.size());
         now += 201;
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size(), "nothing has run: others may have taken over");
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(1, replies.size(), "after a pause, another node may have taken over");
         assertCounted("metallb_layer2_frames_dropped{reason=\"fenced\"} 1");
     }
 
     @Test
-    void anOldSetIsAnsweredFromWhileGossipGoesOn() throws IOException {
-        stops.countAbove(200);
+    void repliesFromAnOldSnapshotWhileGossipRuns() throws IOException {
+        pauses.countAbove(200);
         for (now = 0; now < 5_000; now += 100) {
-            stops.running(now);
+            pauses.running(now);
         }
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size(), "the loop is busy, and nobody calls this speaker dead");
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(1, replies.size(), "the announcer is busy, but gossip keeps the speaker alive");
     }
 
     @Test
-    void aFrameFromBeforeTheStopIsNotAnswered() throws IOException {
+    void doesNotReplyToAFrameCapturedBeforeAPauseEnded() throws IOException {
         announced = AnnouncementsOf.notBefore(announced, 5_000);
         captured = 4_999;
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(List.of(), answers);
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(List.of(), replies);
         captured = 5_000;
-        answerer.accept(request(ANNOUNCED), () -> captured);
-        assertEquals(1, answers.size());
+        handler.accept(request(ANNOUNCED), () -> captured);
+        assertEquals(1, replies.size());
         assertCounted("metallb_layer2_frames_dropped{reason=\"fenced\"} 1");
     }
 
     @Test
-    void gossipThatWaitsForTheCpuGoesBeforeAStorm() throws IOException {
+    void shedsRequestsWhileGossipWaitsForTheCpu() throws IOException {
         now = 1_000_000_000L;
         gossipDueAt = now - 150_000_000L;
-        ask(500);
-        assertEquals(500, answers.size(), "gossip is in time");
+        sendRequests(500);
+        assertEquals(500, replies.size(), "gossip is in time");
         gossipDueAt--;
-        ask(500);
-        assertEquals(500 + ReplyAllowance.PER_WINDOW, answers.size());
+        sendRequests(500);
+        assertEquals(500 + ReplyAllowance.PER_WINDOW, replies.size());
         assertCounted("metallb_layer2_frames_dropped{reason=\"shed\"} " + (500 - ReplyAllowance.PER_WINDOW));
         assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1000");
         now += ReplyAllowance.WINDOW_NANOS;
-        ask(1);
-        assertEquals(501 + ReplyAllowance.PER_WINDOW, answers.size(), "few questions are answered all the same");
+        sendRequests(1);
+        assertEquals(501 + ReplyAllowance.PER_WINDOW, replies.size(), "a few requests still get a reply");
     }
 
-    private void ask(int times) {
+    private void sendRequests(int times) {
         for (int i = 0; i < times; i++) {
-            answerer.accept(request(ANNOUNCED), () -> captured);
+            handler.accept(request(ANNOUNCED), () -> captured);
         }
     }
 
     private boolean send(byte[] frame, int length) {
         now += sendTakes;
         if (linkWorks && ArpPacket.decode(frame, length) instanceof ArpPacket.Decoded.Valid(ArpPacket packet)) {
-            answers.add(packet);
+            replies.add(packet);
         }
         return linkWorks;
     }
@@ -315,10 +315,10 @@ class FrameHandlerTest {
 
     private static byte[] solicitation(String target) {
         byte[] frame = new byte[NdpWriter.LENGTH];
-        IpAddress asker = IpAddress.parse("fe80::1");
+        IpAddress requester = IpAddress.parse("fe80::1");
         IpAddress ip = IpAddress.parse(target);
         NdpWriter.unicastSolicitation(
-                frame, OURS.bits(), CLIENT.bits(), asker.high(), asker.low(), ip.high(), ip.low());
+                frame, OURS.bits(), CLIENT.bits(), requester.high(), requester.low(), ip.high(), ip.low());
         return frame;
     }
 

@@ -21,7 +21,7 @@ import org.pcap4j.core.PcapNativeException;
 import org.pcap4j.core.Pcaps;
 import org.pcap4j.packet.namednumber.DataLinkType;
 
-/** Real frames through the real libpcap: its compiler and its filter machine, which is the kernel's. */
+/** Compiles the NDP filter with libpcap and runs frames through its BPF interpreter. */
 class NdpFilterIT {
     private static final long CLIENT = 0x0200_5e10_0001L;
     private static final long OTHER = 0x0200_5e10_0002L;
@@ -44,26 +44,26 @@ class NdpFilterIT {
     }
 
     @Test
-    void questionsAndClaimsForOursPass() throws Exception {
+    void passesRequestsAndClaimsForPoolIps() throws Exception {
         try (Compiled filter = compile(cidr("2001:db8:77::", 64))) {
             assertTrue(filter.passes(solicitation(OURS)));
             assertTrue(filter.passes(advertisement(OURS)));
             assertTrue(filter.passes(detection(OURS)));
             byte[] tagged = tagged(solicitation(OURS));
-            assertFalse(filter.passes(tagged), "as on this handle; on a live one the kernel has taken the tag out");
+            assertFalse(filter.passes(tagged), "only a live handle sees frames with the tag removed");
         }
     }
 
-    /** A filter that changed with each question would lose the questions of clients. */
+    /** Replacing the filter for each probe would lose requests from clients. */
     @Test
-    void answersToOurOwnQuestionsPass() throws Exception {
+    void passesRepliesToProbes() throws Exception {
         try (Compiled filter = compile(cidr("2001:db8:77::", 64))) {
             assertTrue(filter.passes(advertisement("2001:db8:1::1")));
         }
     }
 
     @Test
-    void everythingElseIsKeptAway() throws Exception {
+    void dropsUnrelatedFrames() throws Exception {
         try (Compiled filter = compile(cidr("2001:db8:77::", 64))) {
             assertFalse(filter.passes(solicitation("2001:db8:77:1::ab:cd01")));
             assertFalse(filter.passes(solicitation("2001:db8:76:ffff::1")));
@@ -86,7 +86,7 @@ class NdpFilterIT {
         }
     }
 
-    /** Against the plain comparison of prefixes, with prefixes that end in every word and inside one. */
+    /** The random prefixes end both at and between 32-bit word boundaries. */
     @Test
     void agreesWithThePrefixes() throws Exception {
         Random random = new Random(8200);
@@ -113,7 +113,7 @@ class NdpFilterIT {
         Random random = new Random(4096);
         List<Cidr> hosts = new ArrayList<>();
         for (int i = 0; i < KernelFilter.MAX_PREFIXES; i++) {
-            // Nothing in common that could be compared once.
+            // The addresses share no word, so the filter cannot merge any comparisons.
             hosts.add(new Cidr(new IpAddress(random.nextLong() | 1, random.nextLong()), 128));
         }
         List<Cidr> prefixes = CoveringPrefixes.of(hosts, KernelFilter.MAX_PREFIXES);

@@ -28,9 +28,12 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Memberships of the loopback interface, as the kernel itself shows them. The groups are of 2001:db8:..:da:XXXX, which nobody else joins here. */
+/**
+ * Checks the loopback interface's memberships in {@code /proc/net/igmp6}. No other test joins the groups of
+ * 2001:db8::da:XXXX.
+ */
 class SolicitedNodeGroupsTest {
-    private static final Path SHOWN = Path.of("/proc/net/igmp6");
+    private static final Path MEMBERSHIPS_FILE = Path.of("/proc/net/igmp6");
     private static final String OURS = "ff0200000000000000000001ffda";
     private static final Link LO = link(1, "lo");
     private static final Object FIRST_OPENING = "first";
@@ -38,8 +41,8 @@ class SolicitedNodeGroupsTest {
     private final SolicitedNodeGroups groups = new SolicitedNodeGroups();
 
     SolicitedNodeGroupsTest() {
-        if (!Files.exists(SHOWN)) {
-            abort("the kernel has no IPv6: " + SHOWN + " is missing");
+        if (!Files.exists(MEMBERSHIPS_FILE)) {
+            abort("the kernel has no IPv6: " + MEMBERSHIPS_FILE + " is missing");
         }
     }
 
@@ -57,7 +60,7 @@ class SolicitedNodeGroupsTest {
         assertEquals(Set.of("0002", "0003"), joined());
         groups.announce(announced("198.51.100.1"), 0);
         assertEquals(Set.of(), joined());
-        assertEquals(0, groups.sockets(), "nothing is held for IPv4 alone");
+        assertEquals(0, groups.sockets(), "IPv4 needs no socket");
     }
 
     @Test
@@ -72,7 +75,7 @@ class SolicitedNodeGroupsTest {
     }
 
     @Test
-    void onlyOnTheInterfacesOfTheAddress() throws IOException {
+    void joinsOnlyOnTheAdvertisedInterfaces() throws IOException {
         groups.follow(Map.of(FIRST_OPENING, LO), 0);
         Announcement elsewhere = announced("2001:db8::da:1").getFirst();
         groups.announce(
@@ -82,7 +85,7 @@ class SolicitedNodeGroupsTest {
     }
 
     @Test
-    void anInterfaceThatIsOpenedAnewIsJoinedAnew() throws IOException {
+    void rejoinsOnAReopenedInterface() throws IOException {
         groups.announce(announced("2001:db8::da:1"), 0);
         assertEquals(Set.of(), joined());
         assertEquals(OpenLinks.NEVER, groups.follow(Map.of(FIRST_OPENING, LO), 0));
@@ -94,9 +97,9 @@ class SolicitedNodeGroupsTest {
     }
 
     @Test
-    void moreThanASocketTakes() throws IOException {
+    void opensAnotherSocketAtTheMembershipLimit() throws IOException {
         int most = optmemMax();
-        int wanted = Math.min(9_000, most / 40); // a membership takes 56 bytes of it on 64 bits
+        int wanted = Math.min(9_000, most / 40); // A membership uses 56 bytes on 64-bit Linux.
         String[] ips = new String[wanted];
         for (int i = 0; i < wanted; i++) {
             ips[i] = "2001:db8::da:" + Integer.toHexString(i);
@@ -111,17 +114,17 @@ class SolicitedNodeGroupsTest {
     }
 
     @Test
-    void whatCannotBeJoinedIsTriedAgainLater() throws IOException {
+    void retriesAFailedJoin() throws IOException {
         Link gone = link(1_000_000, "gone0");
         groups.announce(announced("2001:db8::da:1"), 0);
         long again = groups.follow(Map.of("gone", gone, FIRST_OPENING, LO), 100);
-        assertEquals(Set.of("0001"), joined(), "the other interface is none the worse");
+        assertEquals(Set.of("0001"), joined(), "the other interface is not affected");
         assertNotEquals(OpenLinks.NEVER, again);
         assertTrue(again > 100);
         assertEquals(OpenLinks.NEVER, groups.follow(Map.of(FIRST_OPENING, LO), 200));
     }
 
-    // In one read: the second one of a sysctl finds nothing.
+    // Uses a single read, because a second read of a sysctl file returns nothing.
     private static int optmemMax() throws IOException {
         try (InputStream file = Files.newInputStream(Path.of("/proc/sys/net/core/optmem_max"))) {
             return Integer.parseInt(new String(file.readNBytes(32), StandardCharsets.US_ASCII).strip());
@@ -139,7 +142,7 @@ class SolicitedNodeGroupsTest {
 
     private static Set<String> joined() throws IOException {
         Set<String> suffixes = new TreeSet<>();
-        for (String line : Files.readAllLines(SHOWN)) {
+        for (String line : Files.readAllLines(MEMBERSHIPS_FILE)) {
             String[] words = line.trim().split("\\s+");
             if (words[1].equals("lo") && words[2].startsWith(OURS)) {
                 suffixes.add(words[2].substring(OURS.length()));

@@ -29,7 +29,7 @@ final class Announced implements AnnouncedAddresses {
         return NOTHING.and(ip, interfaceNames);
     }
 
-    /** The member {@code announced} of the vectors: for each address {@code "all"} interfaces or a list of names. */
+    /** Parses {@code announced} in the vectors, which gives {@code "all"} or a list of interface names for each IP. */
     static Announced of(JsonNode list) {
         Announced announced = NOTHING;
         for (JsonNode entry : list) {

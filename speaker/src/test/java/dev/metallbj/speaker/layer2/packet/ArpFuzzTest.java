@@ -10,7 +10,7 @@ import java.util.EnumSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Seeded mutations of good frames; {@code -Dfuzz.inputs=N} sets how many. */
+/** Feeds seeded mutations of valid frames to the responder. {@code -Dfuzz.inputs=N} sets the number of frames. */
 final class ArpFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
     private static final long SEED = Long.getLong("fuzz.seed", 5227);
@@ -22,9 +22,9 @@ final class ArpFuzzTest {
     private final byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
 
     @Test
-    void noFrameDoesHarm() {
+    void everyMutatedFrameGetsTheCorrectVerdict() {
         Random random = new Random(SEED);
-        int answers = 0;
+        int replies = 0;
         for (int i = 0; i < INPUTS; i++) {
             byte[] frame = mutated(random);
             int length = random.nextInt(8) == 0 ? random.nextInt(100) - 5 : frame.length;
@@ -33,13 +33,13 @@ final class ArpFuzzTest {
             Verdict verdict = responder.respond(frame, length, announced, reply);
             assertArrayEquals(before, frame, "a captured frame is never written to");
             check(verdict, frame, length);
-            answers += verdict == Verdict.ANSWER ? 1 : 0;
+            replies += verdict == Verdict.ANSWER ? 1 : 0;
         }
-        assertTrue(answers > INPUTS / 100, "mutations are so wild that hardly a frame is answered: " + answers);
-        assertTrue(answers < INPUTS, "no mutation had an effect");
+        assertTrue(replies > INPUTS / 100, "too few mutated frames got a reply: " + replies);
+        assertTrue(replies < INPUTS, "no mutation had an effect");
     }
 
-    /** What must hold of every verdict, derived from the value that the slow decoder makes of the same bytes. */
+    /** Compares a verdict with the one that follows from the decoded packet. */
     private void check(Verdict verdict, byte[] frame, int length) {
         switch (ArpPacket.decode(frame, length)) {
             case ArpPacket.Decoded.Invalid(Verdict reason) -> {
@@ -49,19 +49,19 @@ final class ArpFuzzTest {
                 assertTrue(Claim.read(frame, length, "eth0").isEmpty());
             }
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> {
-                assertEquals(mustAnswer(packet), verdict == Verdict.ANSWER, packet::toString);
+                assertEquals(mustReply(packet), verdict == Verdict.ANSWER, packet::toString);
                 Claim.read(frame, length, "eth0").ifPresent(claim -> {
                     assertEquals(packet.senderIp(), claim.ip());
                     assertEquals(packet.senderMac(), claim.mac());
                 });
                 if (verdict == Verdict.ANSWER) {
-                    assertArrayEquals(answerTo(packet).encode(), reply);
+                    assertArrayEquals(replyTo(packet).encode(), reply);
                 }
             }
         }
     }
 
-    private static boolean mustAnswer(ArpPacket packet) {
+    private static boolean mustReply(ArpPacket packet) {
         return packet.operation() == 1
                 && (packet.destination().isBroadcast() || packet.destination().equals(NODE))
                 && !packet.source().equals(NODE)
@@ -70,15 +70,15 @@ final class ArpFuzzTest {
                 && !packet.senderIp().equals(packet.targetIp());
     }
 
-    private static ArpPacket answerTo(ArpPacket question) {
+    private static ArpPacket replyTo(ArpPacket request) {
         return new ArpPacket(
-                question.senderMac(),
+                request.senderMac(),
                 NODE,
                 ArpView.REPLY,
                 NODE,
-                question.targetIp(),
-                question.senderMac(),
-                question.senderIp());
+                request.targetIp(),
+                request.senderMac(),
+                request.senderIp());
     }
 
     private static byte[] mutated(Random random) {

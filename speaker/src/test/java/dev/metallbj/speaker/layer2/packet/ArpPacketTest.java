@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Frames as RFC 826 and RFC 5227 lay them out, byte by byte. */
+/** Checks ARP frames byte by byte against RFC 826 and RFC 5227. */
 final class ArpPacketTest {
     private static final MacAddress ROUTER = MacAddress.parse("02:00:5e:00:53:01");
     private static final MacAddress NODE = MacAddress.parse("02:00:5e:00:53:02");
@@ -18,53 +18,53 @@ final class ArpPacketTest {
     private static final IpAddress SERVICE_IP = IpAddress.parse("192.0.2.10");
     private static final String PADDING = "00".repeat(18);
 
-    // destination, source, type; hardware, protocol, lengths, operation; sender; target.
-    private static final String QUESTION = "ffffffffffff 02005e005301 0806 0001 0800 06 04 0001"
+    // The fields are destination, source, EtherType; hardware type, protocol type, lengths, operation; sender; target.
+    private static final String REQUEST = "ffffffffffff 02005e005301 0806 0001 0800 06 04 0001"
             + "02005e005301 c0000201 000000000000 c000020a" + PADDING;
-    private static final String ANSWER = "02005e005301 02005e005302 0806 0001 0800 06 04 0002"
+    private static final String REPLY = "02005e005301 02005e005302 0806 0001 0800 06 04 0002"
             + "02005e005302 c000020a 02005e005301 c0000201" + PADDING;
 
     private final byte[] out = new byte[EthernetFrame.MIN_LENGTH];
 
     @Test
     void readsEveryField() {
-        ArpPacket question = valid(bytes(QUESTION));
+        ArpPacket request = valid(bytes(REQUEST));
         assertEquals(
                 new ArpPacket(
                         MacAddress.BROADCAST, ROUTER, ArpView.REQUEST, ROUTER, ROUTER_IP, MacAddress.ZERO, SERVICE_IP),
-                question);
-        assertArrayEquals(bytes(QUESTION), question.encode());
+                request);
+        assertArrayEquals(bytes(REQUEST), request.encode());
     }
 
     @Test
-    void theAnswerSwapsTheTwoSides() {
+    void theReplySwapsSenderAndTarget() {
         Arrays.fill(out, (byte) 0x55);
-        ArpWriter.reply(out, bytes(QUESTION), NODE.bits());
-        assertArrayEquals(bytes(ANSWER), out);
+        ArpWriter.reply(out, bytes(REQUEST), NODE.bits());
+        assertArrayEquals(bytes(REPLY), out);
     }
 
     @Test
-    void theAnswerGoesToTheArpSenderNotToTheEthernetSource() {
-        byte[] question = bytes(QUESTION);
-        MacAddress.parse("02:00:5e:00:53:99").writeTo(question, 6);
-        ArpWriter.reply(out, question, NODE.bits());
-        assertArrayEquals(bytes(ANSWER), out);
+    void theReplyGoesToTheArpSenderNotToTheEthernetSource() {
+        byte[] request = bytes(REQUEST);
+        MacAddress.parse("02:00:5e:00:53:99").writeTo(request, 6);
+        ArpWriter.reply(out, request, NODE.bits());
+        assertArrayEquals(bytes(REPLY), out);
     }
 
     @Test
-    void announcementInRequestForm() {
+    void aGratuitousRequestHasABroadcastTarget() {
         ArpWriter.gratuitousRequest(out, NODE.bits(), SERVICE_IP.v4Bits());
         assertFrame("ffffffffffff 02005e005302 0806 0001 0800 06 04 0001 02005e005302 c000020a ffffffffffff c000020a");
     }
 
     @Test
-    void announcementInReplyFormNamesItsSenderAsTarget() {
+    void aGratuitousReplyHasItsSenderAsTarget() {
         ArpWriter.gratuitousReply(out, NODE.bits(), SERVICE_IP.v4Bits());
         assertFrame("ffffffffffff 02005e005302 0806 0001 0800 06 04 0002 02005e005302 c000020a 02005e005302 c000020a");
     }
 
     @Test
-    void probeComesFromNobody() {
+    void aProbeHasTheUnspecifiedSenderAddress() {
         ArpWriter.probe(out, MacAddress.BROADCAST.bits(), NODE.bits(), SERVICE_IP.v4Bits());
         assertFrame("ffffffffffff 02005e005302 0806 0001 0800 06 04 0001 02005e005302 00000000 000000000000 c000020a");
         ArpWriter.probe(out, ROUTER.bits(), NODE.bits(), SERVICE_IP.v4Bits());
@@ -72,19 +72,19 @@ final class ArpPacketTest {
     }
 
     @Test
-    void namesWhatIsWrong() {
-        assertEquals(Verdict.NOT_ARP, reason(QUESTION.replace("0806 0001", "0800 0001")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "81000005 0806 0001")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("0806 0001", "88a80005 81000006 0806 0001")));
-        assertEquals(Verdict.WRONG_HARDWARE_TYPE, reason(QUESTION.replace("0806 0001", "0806 0006")));
-        assertEquals(Verdict.WRONG_PROTOCOL_TYPE, reason(QUESTION.replace("0001 0800 06", "0001 86dd 06")));
-        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "08 04 0001")));
-        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(QUESTION.replace("06 04 0001", "06 10 0001")));
+    void validationNamesTheInvalidField() {
+        assertEquals(Verdict.NOT_ARP, reason(REQUEST.replace("0806 0001", "0800 0001")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "81000005 0806 0001")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "88a80005 81000006 0806 0001")));
+        assertEquals(Verdict.WRONG_HARDWARE_TYPE, reason(REQUEST.replace("0806 0001", "0806 0006")));
+        assertEquals(Verdict.WRONG_PROTOCOL_TYPE, reason(REQUEST.replace("0001 0800 06", "0001 86dd 06")));
+        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "08 04 0001")));
+        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "06 10 0001")));
     }
 
     @Test
     void everyShorterFrameIsTruncated() {
-        byte[] frame = bytes(QUESTION);
+        byte[] frame = bytes(REQUEST);
         int shortest = EthernetFrame.HEADER_LENGTH + 28;
         for (int length = 0; length < shortest; length++) {
             assertEquals(Verdict.TRUNCATED, ArpView.validate(frame, length), "captured " + length);
@@ -96,13 +96,13 @@ final class ArpPacketTest {
 
     @Test
     void paddingOfAnyKindIsIgnored() {
-        byte[] frame = Arrays.copyOf(bytes(QUESTION), 1500);
+        byte[] frame = Arrays.copyOf(bytes(REQUEST), 1500);
         Arrays.fill(frame, 42, frame.length, (byte) 0xaa);
-        assertEquals(valid(bytes(QUESTION)), valid(frame));
+        assertEquals(valid(bytes(REQUEST)), valid(frame));
     }
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void encodingAndDecodingRoundTrip() {
         Random random = new Random(826);
         for (int i = 0; i < 2000; i++) {
             MacAddress sender = mac(random);
@@ -119,7 +119,7 @@ final class ArpPacketTest {
     }
 
     @Test
-    void refusesValuesThatDoNotFit() {
+    void rejectsOutOfRangeValues() {
         IpAddress v6 = IpAddress.parse("2001:db8::1");
         assertThrows(
                 IllegalArgumentException.class,

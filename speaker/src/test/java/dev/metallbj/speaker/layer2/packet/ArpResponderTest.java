@@ -24,7 +24,7 @@ final class ArpResponderTest {
     private final byte[] reply = new byte[LENGTH];
 
     @Test
-    void answersBroadcastAndUnicastRequestsForWhatItAnnouncesHere() {
+    void repliesToBroadcastAndUnicastRequestsForAnnouncedIps() {
         Announced announced = Announced.on(OURS, "eth0", "eth2");
         for (MacAddress destination : new MacAddress[] {MacAddress.BROADCAST, NODE}) {
             byte[] frame = request(destination, HOST_IP, OURS);
@@ -35,7 +35,7 @@ final class ArpResponderTest {
     }
 
     @Test
-    void answersAProbe() {
+    void repliesToAProbe() {
         byte[] frame = request(MacAddress.BROADCAST, IpAddress.ofV4(0), OURS);
         assertEquals(Verdict.ANSWER, responder.respond(frame, LENGTH, Announced.on(OURS), reply));
         assertEquals(0, ArpView.targetIp(reply));
@@ -43,24 +43,24 @@ final class ArpResponderTest {
     }
 
     @Test
-    void staysSilentWithAReasonAndAnUntouchedBuffer() {
+    void aDroppedFrameHasAReasonAndLeavesTheBufferUnchanged() {
         Announced here = Announced.on(OURS);
-        byte[] question = request(MacAddress.BROADCAST, HOST_IP, OURS);
-        assertSilent(Verdict.NOT_ANNOUNCED, question, Announced.on("192.0.2.11"));
-        assertSilent(Verdict.OTHER_INTERFACE, question, Announced.on(OURS, "eth1"));
+        byte[] requestFrame = request(MacAddress.BROADCAST, HOST_IP, OURS);
+        assertSilent(Verdict.NOT_ANNOUNCED, requestFrame, Announced.on("192.0.2.11"));
+        assertSilent(Verdict.OTHER_INTERFACE, requestFrame, Announced.on(OURS, "eth1"));
         assertSilent(Verdict.OTHER_DESTINATION, request(HOST, HOST_IP, OURS), here);
         assertSilent(Verdict.OTHER_DESTINATION, request(MacAddress.parse("01:00:5e:00:00:01"), HOST_IP, OURS), here);
         assertSilent(Verdict.NOT_A_REQUEST, frame(NODE, HOST, ArpView.REPLY, HOST_IP, OURS), here);
         assertSilent(Verdict.NOT_A_REQUEST, frame(MacAddress.BROADCAST, HOST, 3, HOST_IP, OURS), here);
         assertSilent(Verdict.GRATUITOUS, request(MacAddress.BROADCAST, IpAddress.parse(OURS), OURS), here);
         assertSilent(Verdict.OWN_FRAME, frame(MacAddress.BROADCAST, NODE, ArpView.REQUEST, HOST_IP, OURS), here);
-        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(question, 41), here);
-        assertSilent(Verdict.VLAN_TAGGED, withType(question, EthernetFrame.TYPE_VLAN), here);
-        assertSilent(Verdict.NOT_ARP, withType(question, 0x0800), here);
+        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(requestFrame, 41), here);
+        assertSilent(Verdict.VLAN_TAGGED, withType(requestFrame, EthernetFrame.TYPE_VLAN), here);
+        assertSilent(Verdict.NOT_ARP, withType(requestFrame, 0x0800), here);
     }
 
     @Test
-    void ourOwnBurstComingBackIsNeitherAnsweredNorAClaim() {
+    void ignoresItsOwnGratuitousFramesFromANetworkLoop() {
         Announced announced = Announced.on(OURS);
         byte[] frame = new byte[LENGTH];
         ArpWriter.gratuitousRequest(frame, NODE.bits(), IpAddress.parse(OURS).v4Bits());
@@ -81,7 +81,7 @@ final class ArpResponderTest {
     }
 
     @Test
-    void aQuestionFromAnAddressOfOursIsAnsweredAndAClaim() {
+    void aRequestFromAnAnnouncedIpGetsAReplyAndIsAClaim() {
         Announced announced = Announced.on(OURS).and("192.0.2.11");
         byte[] frame = request(MacAddress.BROADCAST, IpAddress.parse(OURS), "192.0.2.11");
         assertEquals(Verdict.ANSWER, responder.respond(frame, LENGTH, announced, reply));
@@ -89,7 +89,7 @@ final class ArpResponderTest {
     }
 
     @Test
-    void whatNobodyWatchesIsNoClaim() {
+    void unwatchedAndInvalidFramesAreNotClaims() {
         byte[] frame = request(MacAddress.BROADCAST, HOST_IP, OURS);
         assertFalse(responder.isForeignClaim(frame, LENGTH, Announced.on(OURS)));
         assertFalse(responder.isForeignClaim(Arrays.copyOf(frame, 30), 30, Announced.on(OURS)));
@@ -99,7 +99,7 @@ final class ArpResponderTest {
     }
 
     @Test
-    void thePathOfAFrameAllocatesNothing() {
+    void handlingAFrameDoesNotAllocate() {
         Announced announced = Announced.on(OURS).and("192.0.2.12", "eth1");
         byte[][] frames = {
             request(MacAddress.BROADCAST, HOST_IP, OURS),
@@ -111,26 +111,26 @@ final class ArpResponderTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         handle(frames, announced, 1000);
         long before = threads.getCurrentThreadAllocatedBytes();
-        int answers = handle(frames, announced, 20_000);
+        int replies = handle(frames, announced, 20_000);
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
-        assertEquals(20_000, answers);
-        // 100,000 frames: one object each would be 1.6 MB. A little is left for the measurement itself.
+        assertEquals(20_000, replies);
+        // One object for each of the 100,000 frames would be 1.6 MB. The limit allows for the measurement itself.
         assertTrue(allocated < 4096, allocated + " bytes");
     }
 
     private int handle(byte[][] frames, Announced announced, int times) {
-        int answers = 0;
+        int replies = 0;
         for (int i = 0; i < times; i++) {
             for (byte[] frame : frames) {
                 if (responder.respond(frame, frame.length, announced, reply) == Verdict.ANSWER) {
-                    answers++;
+                    replies++;
                 }
                 if (responder.isForeignClaim(frame, frame.length, announced)) {
-                    answers--;
+                    replies--;
                 }
             }
         }
-        return answers;
+        return replies;
     }
 
     private void assertSilent(Verdict expected, byte[] frame, Announced announced) {

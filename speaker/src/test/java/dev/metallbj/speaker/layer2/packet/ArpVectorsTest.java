@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code l2-arp.json}. Where behaviour 12 departs from the original, our behaviour is asserted in place of the original's, under a
- * named rule, and the cases of each rule are counted and printed.
+ * Compares ARP handling with MetalLB's, using {@code l2-arp.json}. Each intended difference (behaviour 12) is asserted
+ * under a named rule, and the number of cases for each rule is printed.
  */
 final class ArpVectorsTest {
     private final Map<String, Integer> casesByRule = new TreeMap<>();
 
     @Test
-    void framesAreAnsweredAsTheOriginalDoes() {
+    void repliesMatchMetalLb() {
         int cases = 0;
         for (JsonNode c : VectorCases.of("l2-arp.json")) {
             String id = c.get("id").textValue();
@@ -55,7 +55,7 @@ final class ArpVectorsTest {
         return switch (decision) {
             case "arpReply" -> Verdict.NOT_A_REQUEST;
             case "ethernetDestination" -> Verdict.OTHER_DESTINATION;
-            // The original reads over a hardware address of another length and looks for the address at a wrong place.
+            // MetalLB accepts a hardware address of another length, and then reads the IP at the wrong offset.
             case "notAnnounced" -> frame[18] == 6 ? Verdict.NOT_ANNOUNCED : Verdict.WRONG_ADDRESS_LENGTH;
             case "notThisInterface" -> Verdict.OTHER_INTERFACE;
             case "error" -> frame.length > 19 && frame[19] != 4 ? Verdict.WRONG_ADDRESS_LENGTH : Verdict.TRUNCATED;
@@ -77,7 +77,7 @@ final class ArpVectorsTest {
         }
         if (NetworkOrder.readU32(frame, 28) == NetworkOrder.readU32(frame, 38)) {
             boolean own = EthernetFrame.source(frame) == mac.bits();
-            return rule("gratuitous request is no question", own ? Verdict.OWN_FRAME : Verdict.GRATUITOUS);
+            return rule("gratuitous request gets no reply", own ? Verdict.OWN_FRAME : Verdict.GRATUITOUS);
         }
         return Verdict.ANSWER;
     }

@@ -63,7 +63,7 @@ final class IpMapTest {
         }
     }
 
-    // Neighbours in few networks, so that absent ones share slots and halves with present ones.
+    // Uses a small range, so that absent keys share slots and halves with present ones.
     private static IpAddress address(Random random, int size) {
         return new IpAddress(0x2001_0db8_0000_0000L + random.nextInt(4), random.nextInt(2 * size));
     }

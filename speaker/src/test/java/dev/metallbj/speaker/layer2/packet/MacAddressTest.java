@@ -21,7 +21,7 @@ final class MacAddressTest {
     }
 
     @Test
-    void bytesAreInTheOrderOfTheWire() {
+    void bytesAreInNetworkOrder() {
         byte[] bytes = {9, 0x02, 0x00, 0x5e, 0x10, (byte) 0xfe, 0x01, 9};
         MacAddress mac = MacAddress.ofBytes(bytes, 1);
         assertEquals(MacAddress.parse("02:00:5e:10:fe:01"), mac);
@@ -41,7 +41,7 @@ final class MacAddressTest {
     }
 
     @Test
-    void refusesWhatIsNoAddress() {
+    void rejectsInvalidAddresses() {
         for (String text : List.of(
                 "",
                 "02:00:5e:10:00",

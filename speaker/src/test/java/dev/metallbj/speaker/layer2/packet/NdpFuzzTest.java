@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Seeded mutations of good frames, most with a checksum that fits; {@code -Dfuzz.inputs=N} sets how many. */
+/**
+ * Feeds seeded mutations of valid frames to the responder, most with a correct checksum. {@code -Dfuzz.inputs=N} sets
+ * the number of frames.
+ */
 final class NdpFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
     private static final long SEED = Long.getLong("fuzz.seed", 4861);
@@ -27,9 +30,9 @@ final class NdpFuzzTest {
     private final byte[] reply = new byte[NdpWriter.LENGTH];
 
     @Test
-    void noFrameDoesHarm() {
+    void everyMutatedFrameGetsTheCorrectVerdict() {
         Random random = new Random(SEED);
-        int answers = 0;
+        int replies = 0;
         int claims = 0;
         for (int i = 0; i < INPUTS; i++) {
             byte[] frame = mutated(random);
@@ -40,15 +43,15 @@ final class NdpFuzzTest {
             boolean claimed = responder.isForeignClaim(frame, length, announced);
             assertArrayEquals(before, frame, "a captured frame is never written to");
             check(verdict, claimed, frame, length);
-            answers += verdict == Verdict.ANSWER ? 1 : 0;
+            replies += verdict == Verdict.ANSWER ? 1 : 0;
             claims += claimed ? 1 : 0;
         }
-        assertTrue(answers > INPUTS / 100, "mutations are so wild that hardly a frame is answered: " + answers);
-        assertTrue(claims > INPUTS / 100, "hardly a frame is a claim: " + claims);
-        assertTrue(answers < INPUTS, "no mutation had an effect");
+        assertTrue(replies > INPUTS / 100, "too few mutated frames got a reply: " + replies);
+        assertTrue(claims > INPUTS / 100, "too few mutated frames were claims: " + claims);
+        assertTrue(replies < INPUTS, "no mutation had an effect");
     }
 
-    /** What must hold of every verdict, derived from the value that the slow decoder makes of the same bytes. */
+    /** Compares a verdict with the one that follows from the decoded packet. */
     private void check(Verdict verdict, boolean claimed, byte[] frame, int length) {
         Optional<Claim> claim = Claim.read(frame, length, "eth0");
         switch (NdpPacket.decode(frame, length)) {
@@ -59,7 +62,7 @@ final class NdpFuzzTest {
                 assertTrue(claim.isEmpty());
             }
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> {
-                assertEquals(mustAnswer(packet), verdict == Verdict.ANSWER, packet::toString);
+                assertEquals(mustReply(packet), verdict == Verdict.ANSWER, packet::toString);
                 assertEquals(isClaim(packet), claim.isPresent(), packet::toString);
                 assertEquals(
                         isClaim(packet)
@@ -69,7 +72,7 @@ final class NdpFuzzTest {
                         packet::toString);
                 claim.ifPresent(one -> assertEquals(packet.target(), one.ip()));
                 if (verdict == Verdict.ANSWER) {
-                    assertArrayEquals(answerTo(packet).encode(), reply);
+                    assertArrayEquals(replyTo(packet).encode(), reply);
                 }
             }
         }
@@ -84,12 +87,12 @@ final class NdpFuzzTest {
     }
 
     private static boolean isOwn(NdpPacket packet) {
-        Optional<MacAddress> said =
+        Optional<MacAddress> linkLayerAddress =
                 packet.message() instanceof Message.Solicitation ? packet.sourceLinkLayer() : packet.targetLinkLayer();
-        return packet.source().equals(NODE) || said.equals(Optional.of(NODE));
+        return packet.source().equals(NODE) || linkLayerAddress.equals(Optional.of(NODE));
     }
 
-    private static boolean mustAnswer(NdpPacket packet) {
+    private static boolean mustReply(NdpPacket packet) {
         boolean unicast = packet.destination().equals(NODE);
         boolean group = packet.destination().bits() >>> 32 == 0x3333;
         return packet.message() instanceof Message.Solicitation
@@ -99,34 +102,34 @@ final class NdpFuzzTest {
                 && (unicast || isFromNobody(packet) || packet.sourceLinkLayer().isPresent());
     }
 
-    private static NdpPacket answerTo(NdpPacket question) {
-        boolean nobody = isFromNobody(question);
+    private static NdpPacket replyTo(NdpPacket request) {
+        boolean unspecified = isFromNobody(request);
         return new NdpPacket(
-                nobody ? ALL_NODES : question.sourceLinkLayer().orElse(question.source()),
+                unspecified ? ALL_NODES : request.sourceLinkLayer().orElse(request.source()),
                 NODE,
                 NODE_LOCAL,
-                nobody ? IpAddress.parse("ff02::1") : question.ipSource(),
-                new Message.Advertisement(false, !nobody, nobody),
-                question.target(),
+                unspecified ? IpAddress.parse("ff02::1") : request.ipSource(),
+                new Message.Advertisement(false, !unspecified, unspecified),
+                request.target(),
                 Optional.empty(),
                 Optional.of(NODE));
     }
 
     private static byte[] mutated(Random random) {
         MacAddress host = random.nextInt(10) == 0 ? NODE : HOST;
-        boolean nobody = random.nextInt(4) == 0;
+        boolean unspecified = random.nextInt(4) == 0;
         IpAddress target = new IpAddress(OURS.high(), OURS.low() + random.nextInt(2));
         byte[] frame = new NdpPacket(
                         random.nextBoolean() ? NODE : MacAddress.parse("33:33:ff:00:00:10"),
                         host,
-                        nobody ? new IpAddress(0, 0) : new IpAddress(OURS.high(), random.nextInt(3)),
+                        unspecified ? new IpAddress(0, 0) : new IpAddress(OURS.high(), random.nextInt(3)),
                         random.nextInt(4) == 0 ? OURS : IpAddress.parse("ff02::1:ff00:10"),
                         random.nextInt(3) == 0
                                 ? new Message.Advertisement(
                                         random.nextBoolean(), random.nextInt(4) == 0, random.nextBoolean())
                                 : new Message.Solicitation(),
                         target,
-                        nobody || random.nextInt(4) == 0 ? Optional.empty() : Optional.of(host),
+                        unspecified || random.nextInt(4) == 0 ? Optional.empty() : Optional.of(host),
                         random.nextInt(3) == 0 ? Optional.of(host) : Optional.empty())
                 .encode();
         for (int flips = random.nextInt(3); flips > 0; flips--) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Frames as RFC 4861 lays them out, byte by byte. */
+/** Checks NDP frames byte by byte against RFC 4861. */
 final class NdpPacketTest {
     private static final MacAddress HOST = MacAddress.parse("02:00:5e:00:53:01");
     private static final MacAddress NODE = MacAddress.parse("02:00:5e:00:53:02");
@@ -22,14 +22,14 @@ final class NdpPacketTest {
     private static final String FROM_NODE = "fe800000000000000000000000000002";
     private static final String TARGET_HEX = "20010db80000000000000000 00abcd01";
     private static final String GROUP = "ff02000000000000000000 01ffabcd01";
-    private static final String QUESTION = "3333ffabcd01 02005e005301 86dd 60000000 0020 3a ff" + FROM_HOST + GROUP
+    private static final String REQUEST = "3333ffabcd01 02005e005301 86dd 60000000 0020 3a ff" + FROM_HOST + GROUP
             + "8700 CSUM 00000000" + TARGET_HEX + "0101 02005e005301";
 
     private final byte[] out = new byte[NdpWriter.LENGTH];
 
     @Test
     void readsEveryField() {
-        NdpPacket question = valid(sealed(QUESTION));
+        NdpPacket request = valid(withChecksum(REQUEST));
         assertEquals(
                 new NdpPacket(
                         MacAddress.parse("33:33:ff:ab:cd:01"),
@@ -40,30 +40,30 @@ final class NdpPacketTest {
                         TARGET,
                         Optional.of(HOST),
                         Optional.empty()),
-                question);
-        assertArrayEquals(sealed(QUESTION), question.encode());
+                request);
+        assertArrayEquals(withChecksum(REQUEST), request.encode());
     }
 
     @Test
-    void theChecksumIsThatOfTheRfc() {
+    void theChecksumFollowsRfc4443() {
         // 0xfe80+1 + ff02+1+ffab+cd01 + 0x20+0x3a + 8700+2001+0db8+ab+cd01+0101+0200+5e00+5301, folded and inverted.
         long sum = 0xfe80L + 1 + 0xff02 + 1 + 0xffab + 0xcd01 + 0x20 + 0x3a + 0x8700 + 0x2001 + 0x0db8 + 0xab + 0xcd01
                 + 0x0101 + 0x0200 + 0x5e00 + 0x5301;
         long folded = (sum & 0xffff) + (sum >>> 16);
         int expected = (int) ~((folded & 0xffff) + (folded >>> 16)) & 0xffff;
-        assertEquals(expected, NetworkOrder.readU16(sealed(QUESTION), NdpView.CHECKSUM));
+        assertEquals(expected, NetworkOrder.readU16(withChecksum(REQUEST), NdpView.CHECKSUM));
     }
 
     @Test
-    void theAnswerGoesToWhoAskedWithoutOverride() {
+    void theReplyGoesToTheSenderWithoutOverride() {
         Arrays.fill(out, (byte) 0x55);
-        NdpWriter.answer(out, sealed(QUESTION), HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
+        NdpWriter.answer(out, withChecksum(REQUEST), HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
         assertFrame("02005e005301 02005e005302 86dd 60000000 0020 3a ff" + FROM_NODE + FROM_HOST + "8800 CSUM 40000000"
                 + TARGET_HEX + "0201 02005e005302");
     }
 
     @Test
-    void theAnswerToNobodyGoesToAllNodesWithOverride() {
+    void theReplyToDuplicateAddressDetectionGoesToAllNodesWithOverride() {
         byte[] detection = new byte[NdpWriter.SHORT_LENGTH];
         NdpWriter.duplicateAddressDetection(detection, HOST.bits(), TARGET.high(), TARGET.low());
         NdpWriter.answer(out, detection, HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
@@ -77,7 +77,7 @@ final class NdpPacketTest {
     }
 
     @Test
-    void oneStationIsAskedAtTheAddressItself() {
+    void aUnicastSolicitationIsSentToItsTarget() {
         NdpWriter.unicastSolicitation(
                 out, HOST.bits(), NODE.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), TARGET.high(), TARGET.low());
         assertFrame("02005e005301 02005e005302 86dd 60000000 0020 3a ff" + FROM_NODE + TARGET_HEX + "8700 CSUM 00000000"
@@ -85,53 +85,54 @@ final class NdpPacketTest {
     }
 
     @Test
-    void duplicateAddressDetectionComesFromNobody() {
+    void duplicateAddressDetectionHasTheUnspecifiedSource() {
         byte[] detection = new byte[NdpWriter.SHORT_LENGTH];
         NdpWriter.duplicateAddressDetection(detection, NODE.bits(), TARGET.high(), TARGET.low());
         assertArrayEquals(
-                sealed("3333ffabcd01 02005e005302 86dd 60000000 0018 3a ff" + "00".repeat(16) + GROUP
+                withChecksum("3333ffabcd01 02005e005302 86dd 60000000 0018 3a ff" + "00".repeat(16) + GROUP
                         + "8700 CSUM 00000000" + TARGET_HEX),
                 detection);
     }
 
     @Test
-    void namesWhatIsWrong() {
-        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("86dd", "0800")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("86dd", "81000005 86dd")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(QUESTION.replace("86dd", "88a80005 86dd")));
-        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("60000000", "40000000")));
-        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("3a ff", "11 ff")), "UDP");
-        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("3a ff", "00 ff")), "a hop-by-hop header");
-        assertEquals(Verdict.NOT_NDP, reason(QUESTION.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
-        assertEquals(Verdict.WRONG_HOP_LIMIT, reason(QUESTION.replace("3a ff", "3a fe")));
-        assertEquals(Verdict.WRONG_CODE, reason(QUESTION.replace("8700 CSUM", "8701 CSUM")));
-        assertEquals(Verdict.MULTICAST_TARGET, reason(QUESTION.replace(TARGET_HEX, GROUP)));
-        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0100 ")), "length 0");
-        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0101 ", "0102 ")), "beyond the end");
-        assertEquals(Verdict.BROKEN_OPTION, reason(QUESTION.replace("0020 3a", "0024 3a") + "0e010000"), "half of one");
+    void validationNamesTheInvalidField() {
+        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("86dd", "0800")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "81000005 86dd")));
+        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "88a80005 86dd")));
+        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("60000000", "40000000")));
+        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("3a ff", "11 ff")), "UDP");
+        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("3a ff", "00 ff")), "a hop-by-hop header");
+        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
+        assertEquals(Verdict.WRONG_HOP_LIMIT, reason(REQUEST.replace("3a ff", "3a fe")));
+        assertEquals(Verdict.WRONG_CODE, reason(REQUEST.replace("8700 CSUM", "8701 CSUM")));
+        assertEquals(Verdict.MULTICAST_TARGET, reason(REQUEST.replace(TARGET_HEX, GROUP)));
+        assertEquals(Verdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0100 ")), "length 0");
+        assertEquals(Verdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0102 ")), "beyond the end");
+        assertEquals(
+                Verdict.BROKEN_OPTION, reason(REQUEST.replace("0020 3a", "0024 3a") + "0e010000"), "half an option");
         assertEquals(
                 Verdict.BROKEN_OPTION,
-                reason(QUESTION.replace("0020 3a", "0028 3a").replace("0101 ", "0102 ") + "00".repeat(8)),
+                reason(REQUEST.replace("0020 3a", "0028 3a").replace("0101 ", "0102 ") + "00".repeat(8)),
                 "an InfiniBand address");
-        assertEquals(Verdict.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, "00".repeat(16))), "with an option");
-        assertEquals(Verdict.WRONG_SOURCE, reason(QUESTION.replace(FROM_HOST, GROUP)));
+        assertEquals(Verdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, "00".repeat(16))), "with an option");
+        assertEquals(Verdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, GROUP)));
         String detection = "3333ffabcd01 02005e005301 86dd 60000000 0018 3a ff" + "00".repeat(16) + GROUP
                 + "8700 CSUM 00000000" + TARGET_HEX;
-        valid(sealed(detection));
+        valid(withChecksum(detection));
         assertEquals(
                 Verdict.WRONG_SOURCE,
                 reason(detection.replace(GROUP, "ff02000000000000000000 0000000001")),
                 "to all nodes");
         String answer = "333300000001 02005e005301 86dd 60000000 0018 3a ff" + FROM_HOST
                 + "ff020000000000000000000000000001" + "8800 CSUM 20000000" + TARGET_HEX;
-        valid(sealed(answer));
+        valid(withChecksum(answer));
         assertEquals(Verdict.SOLICITED_BUT_MULTICAST, reason(answer.replace("20000000", "60000000")));
         assertEquals(Verdict.WRONG_SOURCE, reason(answer.replace(FROM_HOST, "00".repeat(16))));
     }
 
     @Test
     void everyWrongChecksumIsSeen() {
-        byte[] frame = sealed(QUESTION);
+        byte[] frame = withChecksum(REQUEST);
         for (int bit = 0; bit < 16; bit++) {
             byte[] bad = frame.clone();
             bad[NdpView.CHECKSUM + bit / 8] ^= (byte) (1 << bit % 8);
@@ -141,7 +142,7 @@ final class NdpPacketTest {
 
     @Test
     void everyShorterFrameIsTruncated() {
-        byte[] frame = sealed(QUESTION);
+        byte[] frame = withChecksum(REQUEST);
         for (int length = -1; length < frame.length; length++) {
             assertEquals(Verdict.TRUNCATED, NdpValidator.validate(frame, length), "captured " + length);
             assertEquals(
@@ -150,34 +151,34 @@ final class NdpPacketTest {
                     "array of " + length);
         }
         assertEquals(Verdict.VALID, NdpValidator.validate(frame, frame.length));
-        assertEquals(Verdict.TRUNCATED, reason(QUESTION.replace("0020 3a", "0017 3a")), "no room for the target");
-        assertEquals(Verdict.TRUNCATED, reason(QUESTION.replace("0020 3a", "ffff 3a")), "as long as can be said");
+        assertEquals(Verdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "0017 3a")), "no room for the target");
+        assertEquals(Verdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "ffff 3a")), "the maximum payload length");
     }
 
     @Test
     void paddingOfAnyKindIsIgnored() {
-        byte[] frame = Arrays.copyOf(sealed(QUESTION), 9000);
+        byte[] frame = Arrays.copyOf(withChecksum(REQUEST), 9000);
         Arrays.fill(frame, NdpWriter.LENGTH, frame.length, (byte) 0xaa);
-        assertEquals(valid(sealed(QUESTION)), valid(frame));
+        assertEquals(valid(withChecksum(REQUEST)), valid(frame));
     }
 
     @Test
-    void otherOptionsAreSteppedOver() {
-        String nonce = QUESTION.replace("0020 3a", "0028 3a").replace("0101 02", "0e01 616263646566 0101 02");
-        assertEquals(Optional.of(HOST), valid(sealed(nonce)).sourceLinkLayer());
+    void skipsUnknownOptions() {
+        String nonce = REQUEST.replace("0020 3a", "0028 3a").replace("0101 02", "0e01 616263646566 0101 02");
+        assertEquals(Optional.of(HOST), valid(withChecksum(nonce)).sourceLinkLayer());
     }
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void encodingAndDecodingRoundTrip() {
         Random random = new Random(4861);
         for (int i = 0; i < 2000; i++) {
-            boolean asks = random.nextBoolean();
+            boolean isSolicitation = random.nextBoolean();
             NdpPacket packet = new NdpPacket(
                     mac(random),
                     mac(random),
                     unicast(random),
                     unicast(random),
-                    asks
+                    isSolicitation
                             ? new NdpPacket.Message.Solicitation()
                             : new NdpPacket.Message.Advertisement(
                                     random.nextBoolean(), random.nextBoolean(), random.nextBoolean()),
@@ -197,11 +198,11 @@ final class NdpPacketTest {
     }
 
     private void assertFrame(String hex) {
-        assertArrayEquals(sealed(hex), out);
+        assertArrayEquals(withChecksum(hex), out);
     }
 
     private static Verdict reason(String hex) {
-        byte[] frame = sealed(hex);
+        byte[] frame = withChecksum(hex);
         return switch (NdpPacket.decode(frame, frame.length)) {
             case NdpPacket.Decoded.Invalid(Verdict reason) -> reason;
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> throw new AssertionError("readable: " + packet);
@@ -215,8 +216,8 @@ final class NdpPacketTest {
         };
     }
 
-    /** The frame, with the right checksum in place of CSUM; as far as its length says. */
-    private static byte[] sealed(String hex) {
+    /** Returns the frame with the correct checksum in place of CSUM, unless its payload length exceeds the frame. */
+    private static byte[] withChecksum(String hex) {
         byte[] frame = HexFormat.of().parseHex(hex.replace("CSUM", "0000").replace(" ", ""));
         int length = NdpView.payloadLength(frame);
         if (NdpView.ICMP + length <= frame.length) {

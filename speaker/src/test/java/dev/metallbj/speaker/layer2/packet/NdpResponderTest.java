@@ -22,7 +22,7 @@ final class NdpResponderTest {
     private static final MacAddress ALL_NODES = MacAddress.parse("33:33:00:00:00:01");
     private static final IpAddress NODE_LOCAL = IpAddress.parse("fe80::2");
     private static final IpAddress HOST_LOCAL = IpAddress.parse("fe80::7");
-    private static final IpAddress NOBODY = IpAddress.parse("::");
+    private static final IpAddress UNSPECIFIED = IpAddress.parse("::");
     private static final IpAddress IP_GROUP = IpAddress.parse("ff02::1:ffab:cd01");
     private static final IpAddress IP_ALL_NODES = IpAddress.parse("ff02::1");
     private static final Message SOLICITATION = new Message.Solicitation();
@@ -31,7 +31,7 @@ final class NdpResponderTest {
     private final byte[] reply = new byte[NdpWriter.LENGTH];
 
     @Test
-    void answersMulticastAndUnicastSolicitationsForWhatItAnnouncesHere() {
+    void repliesToMulticastAndUnicastSolicitationsForAnnouncedIps() {
         Announced announced = Announced.on(OURS, "eth0", "eth2");
         NdpPacket expected = new NdpPacket(
                 HOST,
@@ -55,9 +55,9 @@ final class NdpResponderTest {
     }
 
     @Test
-    void tellsAllNodesWhenSomebodyIsAboutToUseTheAddress() {
+    void repliesToDuplicateAddressDetection() {
         Announced announced = Announced.on(OURS);
-        byte[] frame = solicitation(GROUP, NOBODY, IP_GROUP, Optional.empty());
+        byte[] frame = solicitation(GROUP, UNSPECIFIED, IP_GROUP, Optional.empty());
         assertEquals(Verdict.ANSWER, responder.respond(frame, frame.length, announced, reply));
         NdpPacket expected = new NdpPacket(
                 ALL_NODES,
@@ -75,20 +75,20 @@ final class NdpResponderTest {
     }
 
     @Test
-    void staysSilentWithAReasonAndAnUntouchedBuffer() {
+    void aDroppedFrameHasAReasonAndLeavesTheBufferUnchanged() {
         Announced here = Announced.on(OURS);
-        byte[] question = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
-        assertSilent(Verdict.NOT_ANNOUNCED, question, Announced.on("2001:db8:1::ab:cd01"));
-        assertSilent(Verdict.NOT_ANNOUNCED, question, Announced.on("192.0.2.1"));
-        assertSilent(Verdict.OTHER_INTERFACE, question, Announced.on(OURS, "eth1"));
+        byte[] request = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
+        assertSilent(Verdict.NOT_ANNOUNCED, request, Announced.on("2001:db8:1::ab:cd01"));
+        assertSilent(Verdict.NOT_ANNOUNCED, request, Announced.on("192.0.2.1"));
+        assertSilent(Verdict.OTHER_INTERFACE, request, Announced.on(OURS, "eth1"));
         assertSilent(Verdict.OTHER_DESTINATION, solicitation(HOST, HOST_LOCAL, IP_GROUP, Optional.of(HOST)), here);
         assertSilent(Verdict.NO_LINK_LAYER_ADDRESS, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.empty()), here);
         assertSilent(Verdict.OWN_FRAME, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(NODE)), here);
-        byte[] looped = question.clone();
+        byte[] looped = request.clone();
         NODE.writeTo(looped, MacAddress.LENGTH);
         assertSilent(Verdict.OWN_FRAME, looped, here);
         assertSilent(Verdict.NOT_A_REQUEST, advertisement(false, Optional.of(HOST)), here);
-        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(question, 80), here);
+        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(request, 80), here);
     }
 
     @Test
@@ -119,13 +119,13 @@ final class NdpResponderTest {
                 Optional.of(claim(HOST, Form.SOLICITED_ADVERTISEMENT)),
                 Claim.read(solicited, solicited.length, "eth0"));
         byte[] own = advertisement(false, Optional.of(NODE));
-        assertTrue(responder.isForeignClaim(own, own.length, announced), "another station speaks for this one");
+        assertTrue(responder.isForeignClaim(own, own.length, announced), "another host sends on behalf of this one");
         EthernetFrame.writeSource(own, NODE.bits());
-        assertFalse(responder.isForeignClaim(own, own.length, announced), "brought back by a loop");
+        assertFalse(responder.isForeignClaim(own, own.length, announced), "returned by a network loop");
     }
 
     @Test
-    void theClaimantIsWhomTheOptionNames() {
+    void aClaimUsesTheTargetLinkLayerAddress() {
         MacAddress router = MacAddress.parse("02:00:5e:00:53:99");
         byte[] proxied = advertisement(false, Optional.of(router));
         assertEquals(
@@ -133,28 +133,28 @@ final class NdpResponderTest {
                 Claim.read(proxied, proxied.length, "eth0"));
     }
 
-    /** As a speaker does that wants to know whether it could stand in for another. */
+    /** A speaker sends such a frame to check whether it can stand in for another node. */
     @Test
-    void whatIsSaidToOneStationInTheNameOfAnotherIsATest() {
+    void aUnicastProxiedAdvertisementIsASpoofCheck() {
         byte[] test = advertisement(false, Optional.of(MacAddress.parse("02:00:5e:00:53:99")));
         EthernetFrame.writeDestination(test, NODE.bits());
-        assertTrue(responder.isForeignClaim(test, test.length, Announced.on("2001:db8::1")), "whatever the address");
+        assertTrue(responder.isForeignClaim(test, test.length, Announced.on("2001:db8::1")), "for any address");
         assertEquals(
                 Form.PASSAGE_TEST,
                 Claim.read(test, test.length, "eth0").orElseThrow().form());
     }
 
     @Test
-    void answeringAllocatesNothing() {
+    void replyingDoesNotAllocate() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         Announced announced = Announced.on(OURS, "eth0");
-        byte[] question = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
+        byte[] request = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
         byte[] claim = advertisement(false, Optional.of(HOST));
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 5; round++) {
             long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < 10_000; i++) {
-                responder.respond(question, question.length, announced, reply);
+                responder.respond(request, request.length, announced, reply);
                 responder.isForeignClaim(claim, claim.length, announced);
             }
             allocated = Math.min(allocated, threads.getCurrentThreadAllocatedBytes() - before);

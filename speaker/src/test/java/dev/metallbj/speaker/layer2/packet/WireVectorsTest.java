@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code l2-wire.json}: what a neighbour of the original saw. Where behaviour 12 departs from the original, our behaviour is asserted in place of
- * the original's, under a named rule, and the cases of each rule are counted and printed.
+ * Compares the speaker's frames with those captured from MetalLB in {@code l2-wire.json}. Each intended difference
+ * (behaviour 12) is asserted under a named rule, and the number of cases for each rule is printed.
  */
 final class WireVectorsTest {
     private final Map<String, Integer> casesByKind = new TreeMap<>();
@@ -28,7 +28,7 @@ final class WireVectorsTest {
     private final Announced announced = Announced.of(announcing.get("announced"));
 
     @Test
-    void everyFrameOnTheWire() {
+    void framesMatchMetalLb() {
         for (JsonNode c : file.get("cases")) {
             byte[] frame = hex(c.get("frame"));
             boolean arp = EthernetFrame.etherType(frame) == EthernetFrame.TYPE_ARP;
@@ -57,7 +57,7 @@ final class WireVectorsTest {
         if (ArpView.isGratuitous(frame)) {
             assertTrue(c.get("answered").booleanValue(), id);
             assertEquals(Verdict.GRATUITOUS, verdict, id);
-            rule("gratuitous request is no question");
+            rule("gratuitous request gets no reply");
             return;
         }
         assertEquals(c.get("answered").booleanValue(), verdict == Verdict.ANSWER, id);
@@ -141,7 +141,7 @@ final class WireVectorsTest {
         assertArrayEquals(withoutFlowLabel(frame), sent);
     }
 
-    // The kernel of the original made one up for each socket (RFC 6437); ours is 0.
+    // In MetalLB's frames, the kernel chose a flow label for each socket (RFC 6437). The speaker always sends 0.
     private static byte[] withoutFlowLabel(byte[] frame) {
         NetworkOrder.writeU32(frame, NdpView.IP, NetworkOrder.readU32(frame, NdpView.IP) & 0xfff0_0000);
         return frame;

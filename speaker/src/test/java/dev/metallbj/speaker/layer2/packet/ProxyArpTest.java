@@ -8,16 +8,16 @@ import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Frames that say another station's hardware address, as a proxy's do (behaviour 6.9). */
-class InAnotherNameTest {
+/** Checks proxy ARP frames, which carry another host's MAC address (behaviour 6.9). */
+class ProxyArpTest {
     private static final MacAddress OWN = MacAddress.parse("02:00:5e:00:53:01");
     private static final MacAddress OWNER = MacAddress.parse("02:00:5e:00:53:02");
     private static final MacAddress CLIENT = MacAddress.parse("02:00:5e:00:53:07");
     private static final IpAddress IP = IpAddress.parse("198.51.100.10");
     private static final IpAddress CLIENT_IP = IpAddress.parse("198.51.100.99");
 
-    /** Everything is announced, in the owner's name. */
-    private static final AnnouncedAddresses IN_ITS_NAME = new AnnouncedAddresses() {
+    /** Announces every IP with the owner's MAC address. */
+    private static final AnnouncedAddresses PROXIED = new AnnouncedAddresses() {
 
         @Override
         public Presence presence(long high, long low, String interfaceName) {
@@ -35,26 +35,33 @@ class InAnotherNameTest {
         }
     };
 
-    private static byte[] frame(MacAddress to, MacAddress from, MacAddress said, int operation, IpAddress target) {
-        return new ArpPacket(to, from, operation, said, operation == ArpView.REQUEST ? CLIENT_IP : IP, said, target)
+    private static byte[] frame(
+            MacAddress to, MacAddress from, MacAddress linkLayerAddress, int operation, IpAddress target) {
+        return new ArpPacket(
+                        to,
+                        from,
+                        operation,
+                        linkLayerAddress,
+                        operation == ArpView.REQUEST ? CLIENT_IP : IP,
+                        linkLayerAddress,
+                        target)
                 .encode();
     }
 
     @Test
-    void theAnswerNamesTheOwnerAndComesFromTheStandIn() {
+    void theReplyNamesTheOwnerAndComesFromTheStandIn() {
         byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
-        byte[] question = frame(MacAddress.BROADCAST, CLIENT, CLIENT, ArpView.REQUEST, IP);
-        assertEquals(
-                Verdict.ANSWER, new ArpResponder("eth0", OWN).respond(question, question.length, IN_ITS_NAME, reply));
+        byte[] request = frame(MacAddress.BROADCAST, CLIENT, CLIENT, ArpView.REQUEST, IP);
+        assertEquals(Verdict.ANSWER, new ArpResponder("eth0", OWN).respond(request, request.length, PROXIED, reply));
         assertEquals(
                 new ArpPacket.Decoded.Valid(new ArpPacket(CLIENT, OWN, ArpView.REPLY, OWNER, IP, CLIENT, CLIENT_IP)),
                 ArpPacket.decode(reply, reply.length));
     }
 
     @Test
-    void theOwnerHearsWhoSpeaksInItsName() {
+    void theOwnerSeesAProxiedFrameAsAClaim() {
         byte[] claim = frame(MacAddress.BROADCAST, OWN, OWNER, ArpView.REPLY, IP);
-        assertTrue(new ArpResponder("eth0", OWNER).isForeignClaim(claim, claim.length, IN_ITS_NAME));
+        assertTrue(new ArpResponder("eth0", OWNER).isForeignClaim(claim, claim.length, PROXIED));
         Claim read = Claim.read(claim, claim.length, "eth0").orElseThrow();
         assertEquals(new Claim(IP, OWNER, OWN, Claim.Form.GRATUITOUS_REPLY, "eth0"), read);
         assertTrue(read.isInAnotherName());
@@ -62,7 +69,7 @@ class InAnotherNameTest {
     }
 
     @Test
-    void whatGoesToOneStationOnlyIsATest() {
+    void aUnicastProxiedClaimIsASpoofCheck() {
         byte[] test = frame(CLIENT, OWN, OWNER, ArpView.REPLY, IP);
         assertTrue(new ArpResponder("eth0", CLIENT).isForeignClaim(test, test.length, Announced.NOTHING));
         assertEquals(
