@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a client sees while a node has no speaker. One thread. */
+/** Collects what a client observes while a node has no speaker. Not thread-safe. */
 final class AbsenceSamples {
-    /** So long a speaker may try to answer in another's name before it takes over. */
+    /** How long a speaker may try to act as a stand-in before it takes over the IP. */
     static final Duration IN_VAIN = Duration.ofMillis(300);
 
     private static final double MEDIAN_LIMIT_MILLIS = 400;
@@ -22,36 +22,32 @@ final class AbsenceSamples {
     private final List<Duration> silences = new ArrayList<>();
     private final List<Duration> outages = new ArrayList<>();
     private int unanswered;
-    private int byOthers;
+    private int repliesFromOtherMacs;
     private int lost;
 
-    /** @param node that announced before */
+    /** Creates an empty collection for the node that announced the IP before the absence. */
     AbsenceSamples(Node node, Progress progress) {
         this.mac = MacAddress.parse(node.host().addresses().mac());
         this.progress = progress;
     }
 
-    /**
-     * Adds one absence.
-     *
-     * @param begin of it, by {@link System#nanoTime}
-     */
-    void add(UdpReport datagrams, AnswerReport questions, long begin) {
-        progress.step(questions.story(begin) + "; " + datagrams);
-        silences.add(questions.longestSilence());
-        outages.add(datagrams.longestOutage().map(Outage::duration).orElse(Duration.ZERO));
-        unanswered += questions.unanswered();
-        byOthers += (int) questions.questions().stream()
+    /** Adds one absence that began at {@code begin}, a {@link System#nanoTime} value. */
+    void add(UdpReport udpReport, AnswerReport arpReport, long begin) {
+        progress.step(arpReport.story(begin) + "; " + udpReport);
+        silences.add(arpReport.longestSilence());
+        outages.add(udpReport.longestOutage().map(Outage::duration).orElse(Duration.ZERO));
+        unanswered += arpReport.unanswered();
+        repliesFromOtherMacs += (int) arpReport.arpReport().stream()
                 .flatMap(question -> question.answers().stream())
                 .filter(answer -> !answer.mac().equals(mac))
                 .count();
-        lost += datagrams.lost();
+        lost += udpReport.lost();
     }
 
     /**
-     * Where the address should not have moved.
+     * Returns the row for a scenario in which the IP must not move.
      *
-     * @param unansweredLimit how many questions of all runs should stay below it
+     * @param unansweredLimit exclusive limit for the unanswered ARP requests of all runs together
      */
     Row stayed(String subject, double unansweredLimit) {
         Samples silence = new Samples(silences);
@@ -60,25 +56,23 @@ final class AbsenceSamples {
                 Measure.of("unanswered ARP", unanswered, "").below(unansweredLimit),
                 Measure.of("ARP gap, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS),
                 Measure.of("ARP gap, longest", silence.max(), "ms").below(LIMIT_MILLIS),
-                Measure.of("replies with another MAC", byOthers, "").below(1),
+                Measure.of("replies with another MAC", repliesFromOtherMacs, "").below(1),
                 Measure.of("lost probes", lost, "").below(1),
                 Measure.of("runs", silence.count(), ""));
     }
 
     /**
-     * Where it had to move.
-     *
-     * @param more that this may take, beyond a failover
+     * Returns the row for a scenario in which the IP must move, which may take {@code extra} longer than a failover.
      */
-    Row moved(String subject, Duration more) {
+    Row moved(String subject, Duration extra) {
         Samples silence = new Samples(silences);
         Samples outage = new Samples(outages);
         return Row.of(
                 subject,
                 Measure.of("unanswered ARP", unanswered, ""),
-                Measure.of("ARP gap, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS + more.toMillis()),
-                Measure.of("ARP gap, longest", silence.max(), "ms").below(LIMIT_MILLIS + more.toMillis()),
-                Measure.of("outage, longest", outage.max(), "ms").below(LIMIT_MILLIS + more.toMillis()),
+                Measure.of("ARP gap, median", silence.median(), "ms").below(MEDIAN_LIMIT_MILLIS + extra.toMillis()),
+                Measure.of("ARP gap, longest", silence.max(), "ms").below(LIMIT_MILLIS + extra.toMillis()),
+                Measure.of("outage, longest", outage.max(), "ms").below(LIMIT_MILLIS + extra.toMillis()),
                 Measure.of("runs", silence.count(), ""));
     }
 }

@@ -14,13 +14,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Which Service of a namespace has which address, as a watch of the API tells it, and when it told so. Any thread. */
+/** Watches the Services of a namespace, and records their IPs and when each IP appeared. Thread-safe. */
 final class AddressWatch implements AutoCloseable {
     /**
-     * An address in a Service's status.
+     * An IP in a Service's status.
      *
-     * @param ip the first of {@code status.loadBalancer.ingress}
-     * @param nanoTime when the watch told it, by {@link System#nanoTime}
+     * @param ip the first entry of {@code status.loadBalancer.ingress}
+     * @param nanoTime when the watch event arrived, by {@link System#nanoTime}
      */
     record Seen(String ip, long nanoTime) {}
 
@@ -28,15 +28,15 @@ final class AddressWatch implements AutoCloseable {
     private final Map<String, Seen> seen = new HashMap<>();
     private final SharedIndexInformer<Service> informer;
 
-    /** Begins to watch; what is there already is known when this returns. */
+    /** Starts the watch, and returns once the existing Services are recorded. */
     AddressWatch(KubernetesClient client, String namespace) {
         this.namespace = namespace;
-        this.informer = client.services().inNamespace(namespace).inform(new Changes());
-        // The handler is told of them too, but perhaps later.
-        informer.getStore().list().forEach(this::note);
+        this.informer = client.services().inNamespace(namespace).inform(new EventHandler());
+        // The handler also receives the existing Services, but possibly after this constructor has returned.
+        informer.getStore().list().forEach(this::update);
     }
 
-    /** The addresses of all Services of a namespace once there are so many; else as {@link #requireCount}. */
+    /** Waits until {@code count} Services have an IP, and returns the IPs. Fails like {@link #requireCount}. */
     static Map<String, Seen> await(Lab lab, String namespace, int count, Duration limit) {
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), namespace)) {
             watch.requireCount(count, limit);
@@ -44,15 +44,15 @@ final class AddressWatch implements AutoCloseable {
         }
     }
 
-    private final class Changes implements ResourceEventHandler<Service> {
+    private final class EventHandler implements ResourceEventHandler<Service> {
         @Override
         public void onAdd(Service service) {
-            note(service);
+            update(service);
         }
 
         @Override
         public void onUpdate(Service before, Service service) {
-            note(service);
+            update(service);
         }
 
         @Override
@@ -61,7 +61,7 @@ final class AddressWatch implements AutoCloseable {
         }
     }
 
-    private void note(Service service) {
+    private void update(Service service) {
         long now = System.nanoTime();
         String name = service.getMetadata().getName();
         ServiceAddresses.of(service).stream()
@@ -82,24 +82,26 @@ final class AddressWatch implements AutoCloseable {
         notifyAll();
     }
 
-    /** By name of the Service; those without an address are not in it. */
+    /** Returns the IPs by Service name. Services without an IP are omitted. */
     synchronized Map<String, Seen> addresses() {
         return Map.copyOf(seen);
     }
 
-    /** How many Services have an address now. */
+    /** Returns the number of Services that have an IP. */
     synchronized int count() {
         return seen.size();
     }
 
-    /** How many Services have an address of this range now. */
+    /** Returns the number of Services that have an IP in the range. */
     synchronized int count(IpRange range) {
         return (int) seen.values().stream()
                 .filter(address -> range.contains(IpAddress.parse(address.ip)))
                 .count();
     }
 
-    /** When the first address was told after a time, both by {@link System#nanoTime}; empty = none was. */
+    /**
+     * Returns the time of the first assignment after {@code nanoTime}, if any. Both are {@link System#nanoTime} values.
+     */
     synchronized OptionalLong firstAfter(long nanoTime) {
         return seen.values().stream()
                 .mapToLong(Seen::nanoTime)
@@ -107,15 +109,15 @@ final class AddressWatch implements AutoCloseable {
                 .min();
     }
 
-    /** Waits until so many Services have an address; false if that takes longer than {@code limit}. */
+    /** Waits until {@code wanted} Services have an IP. Returns false on timeout. */
     synchronized boolean awaitCount(int wanted, Duration limit) {
         return Notified.await(this, limit, () -> seen.size() == wanted);
     }
 
     /**
-     * Waits until so many Services have an address.
+     * Waits until {@code wanted} Services have an IP.
      *
-     * @throws IllegalStateException if that takes longer than {@code limit}
+     * @throws IllegalStateException on timeout
      */
     void requireCount(int wanted, Duration limit) {
         if (!awaitCount(wanted, limit)) {
@@ -125,9 +127,9 @@ final class AddressWatch implements AutoCloseable {
     }
 
     /**
-     * Waits for the address of one.
+     * Waits until a Service has an IP.
      *
-     * @throws IllegalStateException if it has none within {@code limit}
+     * @throws IllegalStateException on timeout
      */
     synchronized Seen awaitAddress(String name, Duration limit) {
         Notified.await(this, limit, () -> seen.containsKey(name));

@@ -6,31 +6,31 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
-/** How many times a second the allocator gives an address out and takes it back, as JMH measures it. No lab. */
+/** Measures with JMH how many times per second the allocator can allocate and release an IP. */
 final class AllocatorSpeed implements Measurement {
-    private static final double WANTED_PER_SECOND = 300_000;
-    /** The size of a pool makes less difference than this, where as much of it is in use. */
-    private static final double SAME = 2;
+    private static final double TARGET_PER_SECOND = 300_000;
+    /** The maximum slowdown between pools of different sizes that have the same number of IPs in use. */
+    private static final double MAX_SLOWDOWN = 2;
 
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         List<RunResult> results = Jmh.run(AllocatorPairs.class, effort);
         double reference = Jmh.score(Jmh.find(results, "circumstances", Circumstances.SMALL));
-        for (Circumstances circumstances : Circumstances.values()) {
-            rows.accept(row(circumstances, Jmh.find(results, "circumstances", circumstances), reference));
+        for (Circumstances scenario : Circumstances.values()) {
+            rows.accept(row(scenario, Jmh.find(results, "circumstances", scenario), reference));
         }
     }
 
-    private static Row row(Circumstances circumstances, RunResult measured, double reference) {
+    private static Row row(Circumstances scenario, RunResult measured, double reference) {
         double pairs = Jmh.score(measured);
         Measure times = Measure.of("times a /28's", reference / pairs, "");
         return Row.of(
-                circumstances.text(),
+                scenario.text(),
                 Measure.of("pairs", pairs, "1/s"),
                 Measure.of("±", Jmh.error(measured), "1/s"),
-                Measure.of("one pair", NANOS / pairs, "ns").below(NANOS / WANTED_PER_SECOND),
-                circumstances.comparable() ? times.below(SAME) : times);
+                Measure.of("one pair", NANOS_PER_SECOND / pairs, "ns").below(NANOS_PER_SECOND / TARGET_PER_SECOND),
+                scenario.comparable() ? times.below(MAX_SLOWDOWN) : times);
     }
 }

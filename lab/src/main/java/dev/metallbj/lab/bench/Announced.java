@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Which Services a speaker says it announces, and which it has to: those of whose address its node is the first in the election. */
+/** Counts the Services that speakers announce according to their logs, and those that the election assigns to them. */
 final class Announced {
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private Announced() {}
 
-    /** How many of these addresses are the node's share, where every node is a candidate. */
+    /** Returns for how many of these IPs the node wins the election when all nodes are candidates. */
     static int share(Node node, List<Node> nodes, Collection<AddressWatch.Seen> addresses) {
         List<String> names = nodes.stream().map(Node::name).toList();
         int share = 0;
@@ -33,7 +33,7 @@ final class Announced {
         return share;
     }
 
-    /** How many Services the speaker has begun to announce and not ceased to, by its log, which costs it nothing to read. */
+    /** Counts the Services that the speaker currently announces. Reads its log, which costs the speaker no CPU time. */
     static int count(Program speaker) {
         Set<String> services = new HashSet<>();
         for (LogLine line : speaker.log()) {
@@ -46,19 +46,19 @@ final class Announced {
         return services.size();
     }
 
-    /** How many all of these speakers announce together. */
+    /** Counts the Services that these speakers announce in total. */
     static int count(Collection<Program> speakers) {
         return speakers.stream().mapToInt(Announced::count).sum();
     }
 
     /**
-     * Waits until these speakers announce so many Services together.
+     * Waits until these speakers announce {@code wanted} Services in total.
      *
-     * @throws IllegalStateException if that takes longer than {@code limit}; the message has the end of a log
+     * @throws IllegalStateException on timeout; the message includes the end of a speaker's log
      */
     static void await(int wanted, Duration limit, Collection<Program> speakers) {
         Await.require(
-                PACE,
+                POLL_INTERVAL,
                 limit,
                 () -> count(speakers) == wanted,
                 () -> count(speakers) + " Services are announced, not " + wanted + "; the log of "
@@ -69,7 +69,7 @@ final class Announced {
                                 .orElse(""));
     }
 
-    /** When the speaker said that it announces the first one, by {@link System#nanoTime}; empty = it has not. */
+    /** Returns the {@link System#nanoTime} at which the speaker logged its first announcement, if it has. */
     static OptionalLong first(Program speaker) {
         return speaker.log().stream()
                 .filter(line -> line.event().equals("serviceAnnounced"))

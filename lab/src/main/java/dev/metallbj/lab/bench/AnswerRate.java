@@ -18,39 +18,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** How many ARP requests a second one speaker answers when a client has several under way, and what each costs, by the number of addresses. */
+/**
+ * Measures a speaker's ARP throughput and CPU time per reply, with concurrent requests and increasing numbers of IPs.
+ */
 final class AnswerRate implements Measurement {
-    private static final double LEAST = 40_000;
-    private static final int UNDER_WAY = 32;
-    private static final int FEW = 10;
-    /** Times; two measurements of the same differ by less. */
-    private static final double NO_MORE = 1.25;
+    private static final double MIN_REPLIES_PER_SECOND = 40_000;
+    private static final int IN_FLIGHT = 32;
+    private static final int BASELINE_IPS = 10;
+    /** The factor by which two runs of the same measurement may differ. */
+    private static final double MAX_COST_RATIO = 1.25;
 
     private static final int ROUNDS = 5;
-    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final Duration ROUND_TIME = Duration.ofSeconds(2);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final Duration BURST = Duration.ofSeconds(8);
-    /** Room for 10,000 Services and their endpoints. */
-    private static final String HEAP = "-Xmx64m";
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration BURST_TIME = Duration.ofSeconds(8);
+    /** Enough for 10,000 Services and their endpoints. */
+    private static final String HEAP_OPTION = "-Xmx64m";
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        List<Integer> counts = effort == Effort.FULL ? List.of(1, FEW, 1_000, 10_000) : List.of(1, FEW, 200);
+        List<Integer> counts = effort == Effort.FULL ? List.of(1, BASELINE_IPS, 1_000, 10_000) : List.of(1, BASELINE_IPS, 200);
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
             Node node = lab.nodes().getFirst();
             lab.startController();
-            Program speaker = lab.startSpeaker(node, List.of(), Map.of("JAVA_OPTS", HEAP), Optional.empty());
+            Program speaker = lab.startSpeaker(node, List.of(), Map.of("JAVA_OPTS", HEAP_OPTION), Optional.empty());
             ManyServices services = ManyServices.none(lab);
             try (AddressWatch watch = new AddressWatch(lab.kubernetes(), ManyServices.NAMESPACE);
-                    Questioner questioner = Questioner.arp(lab.client())) {
+                    Questioner requester = Questioner.arp(lab.client())) {
                 Map<Integer, Double> costs = new HashMap<>();
                 for (int count : counts) {
                     progress.step(count + " addresses");
                     services.grow(count);
-                    Announced.await(count, PATIENCE, List.of(speaker));
-                    Await.pause(BURST);
-                    Seen seen = Seen.of(speaker, questioner, addresses(watch));
+                    Announced.await(count, TIMEOUT, List.of(speaker));
+                    Await.pause(BURST_TIME);
+                    Result seen = Result.of(speaker, requester, addresses(watch));
                     costs.put(count, seen.micros);
                     rows.accept(seen.row(count));
                 }
@@ -66,40 +68,40 @@ final class AnswerRate implements Measurement {
     }
 
     /**
-     * What was measured with so many addresses.
+     * The result for one number of IPs.
      *
-     * @param perSecond answers, the median of all rounds
-     * @param micros CPU of an answer, in the round where it was least
+     * @param perSecond replies per second, the median of all rounds
+     * @param micros CPU time per reply in the best round
      */
-    private record Seen(double perSecond, double micros) {
-        static Seen of(Program speaker, Questioner questioner, List<IpAddress> addresses) {
-            questioner.answersPerSecond(addresses, UNDER_WAY, WARM_UP);
+    private record Result(double perSecond, double micros) {
+        static Result of(Program speaker, Questioner requester, List<IpAddress> addresses) {
+            requester.answersPerSecond(addresses, IN_FLIGHT, WARM_UP);
             double[] rates = new double[ROUNDS];
             double micros = Double.MAX_VALUE;
             for (int i = 0; i < ROUNDS; i++) {
                 long before = ProcessUsage.cpu(speaker.process().pid()).toNanos();
-                rates[i] = questioner.answersPerSecond(addresses, UNDER_WAY, ROUND);
+                rates[i] = requester.answersPerSecond(addresses, IN_FLIGHT, ROUND_TIME);
                 long used = ProcessUsage.cpu(speaker.process().pid()).toNanos() - before;
-                micros = Math.min(micros, used / 1e3 / (rates[i] * ROUND.toMillis() / 1e3));
+                micros = Math.min(micros, used / 1e3 / (rates[i] * ROUND_TIME.toMillis() / 1e3));
             }
             Arrays.sort(rates);
-            return new Seen(rates[ROUNDS / 2], micros);
+            return new Result(rates[ROUNDS / 2], micros);
         }
 
         Row row(int count) {
             return Row.of(
                     count == 1 ? "1 address" : count + " addresses",
-                    Measure.of("replies per second, median", perSecond, "").atLeast(LEAST),
+                    Measure.of("replies per second, median", perSecond, "").atLeast(MIN_REPLIES_PER_SECOND),
                     Measure.of("CPU per reply, lowest", micros, "µs"),
                     Measure.of("rounds", ROUNDS, ""));
         }
     }
 
     private static Row ratio(Map<Integer, Double> costs, int most) {
-        double few = requireNonNull(costs.get(FEW));
+        double few = requireNonNull(costs.get(BASELINE_IPS));
         double many = requireNonNull(costs.get(most));
         return Row.of(
-                most + " / " + FEW + " addresses, times",
-                Measure.of("CPU per reply, lowest", many / few, "µs").below(NO_MORE));
+                most + " / " + BASELINE_IPS + " addresses, times",
+                Measure.of("CPU per reply, lowest", many / few, "µs").below(MAX_COST_RATIO));
     }
 }

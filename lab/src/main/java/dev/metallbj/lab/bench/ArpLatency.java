@@ -5,31 +5,31 @@ import dev.metallbj.lab.probe.Questioner;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** How fast a speaker answers ARP, and how fast the kernel of the same node answers for its own address, asked in turns. */
+/** Compares a speaker's ARP reply latency with that of the kernel on the same node, in alternating requests. */
 final class ArpLatency implements Measurement {
     private static final double LIMIT_MILLIS = 1;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         int requests = effort.of(2_000, 500);
-        try (OneAddress one = OneAddress.start(progress)) {
-            try (ArpTimer timer = ArpTimer.on(one.lab().client())) {
-                measure(timer, one, requests, progress, rows);
+        try (OneAddress cluster = OneAddress.start(progress)) {
+            try (ArpTimer timer = ArpTimer.on(cluster.lab().client())) {
+                measure(timer, cluster, requests, progress, rows);
             }
-            // After the timer's end: its thread would be woken by each answer too, on one of few cores.
-            try (Questioner questioner = Questioner.arp(one.lab().client())) {
-                InTurns.measure(questioner, one, requests, progress, rows);
+            // Close the timer first: each reply would also wake its thread, which competes for the few cores.
+            try (Questioner requester = Questioner.arp(cluster.lab().client())) {
+                InTurns.measure(requester, cluster, requests, progress, rows);
             }
         }
     }
 
-    private static void measure(ArpTimer timer, OneAddress one, int requests, Progress progress, Consumer<Row> rows) {
-        progress.step(requests + " requests, and as many to the kernel");
-        InTurns seen = InTurns.ask(one, requests, ip -> timer.ask(ip, PATIENCE));
-        rows.accept(seen.row("the speaker", seen.speaker(), LIMIT_MILLIS, 1));
+    private static void measure(ArpTimer timer, OneAddress cluster, int requests, Progress progress, Consumer<Row> rows) {
+        progress.step(requests + " requests each to the speaker and the kernel");
+        InTurns latencies = InTurns.ask(cluster, requests, ip -> timer.ask(ip, TIMEOUT));
+        rows.accept(latencies.row("the speaker", latencies.speaker(), LIMIT_MILLIS, 1));
         rows.accept(
-                seen.row("the kernel, for the node's own address", seen.kernel(), Measure.NO_LIMIT, Measure.NO_LIMIT));
-        rows.accept(seen.ratio("speaker / kernel, times", Measure.NO_LIMIT, Measure.NO_LIMIT));
+                latencies.row("the kernel, for the node's own address", latencies.kernel(), Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(latencies.ratio("speaker / kernel, times", Measure.NO_LIMIT, Measure.NO_LIMIT));
     }
 }

@@ -11,21 +11,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
-/** What ARP requests that are none of its business cost a speaker. */
+/** Measures the CPU time that a speaker spends on ARP requests for IPs that it does not announce. */
 final class ArpNoise implements Measurement {
     private static final int REQUESTS = 10_000;
     private static final double OUTSIDE_LIMIT_MILLIS = 5;
     private static final double INSIDE_LIMIT_MILLIS = 200;
-    private static final double AT_MOST = 0.001;
-    /** About 10,000 a second: a broadcast storm, but one that the reader of the capture can follow. */
+    private static final double EPSILON = 0.001;
+    /** About 10,000 requests per second: a broadcast storm, but one that the capture thread can keep up with. */
     private static final long GAP_NANOS = 100_000;
 
     private static final Duration WINDOW = Duration.ofSeconds(4);
-    private static final Duration AFTERWARDS = Duration.ofMillis(300);
-    private static final Duration AT_REST = Duration.ofSeconds(6);
+    private static final Duration SETTLE_TIME = Duration.ofMillis(300);
+    private static final Duration IDLE_DELAY = Duration.ofSeconds(6);
     private static final double NANOS_PER_MILLI = 1e6;
-    /** In no pool, and nobody's address. */
-    private static final String FOREIGN = "203.0.113.0";
+    /** In no pool, and not assigned to any host. */
+    private static final String UNUSED_IP = "203.0.113.0";
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -33,10 +33,10 @@ final class ArpNoise implements Measurement {
         try (OneAddress one = OneAddress.start(progress)) {
             Client client = one.lab().client();
             long pid = one.speaker().process().pid();
-            // The addresses after the one that is announced, which is the first of its pool.
-            byte[][] foreign = requests(client, IpAddress.parse(FOREIGN), 1);
+            // The requests start at the next address, because the first IP of the pool is announced.
+            byte[][] foreign = requests(client, IpAddress.parse(UNUSED_IP), 1);
             byte[][] inPool = requests(client, one.ip(), 1);
-            Await.pause(AT_REST);
+            Await.pause(IDLE_DELAY);
             List<Cost> outside = new ArrayList<>();
             List<Cost> inside = new ArrayList<>();
             for (int i = 1; i <= rounds; i++) {
@@ -51,14 +51,14 @@ final class ArpNoise implements Measurement {
     }
 
     /**
-     * Milliseconds of CPU.
+     * CPU time in milliseconds.
      *
-     * @param used by the process meanwhile
-     * @param besidesRest the same without what it uses at rest, by its rate just before; may come out a little below 0
+     * @param used the total for the process
+     * @param aboveIdle the total minus the idle usage measured just before; can be slightly negative
      */
-    private record Cost(double used, double besidesRest) {}
+    private record Cost(double used, double aboveIdle) {}
 
-    /** Requests for 200 addresses, in turns. */
+    /** Builds one request for each of 200 consecutive IPs. */
     private static byte[][] requests(Client client, IpAddress before, int first) {
         byte[][] frames = new byte[200][];
         for (int i = 0; i < frames.length; i++) {
@@ -80,25 +80,25 @@ final class ArpNoise implements Measurement {
         long begin = System.nanoTime();
         Duration before = ProcessUsage.cpu(pid);
         action.run();
-        Await.pause(AFTERWARDS);
+        Await.pause(SETTLE_TIME);
         double used = ProcessUsage.cpu(pid).minus(before).toNanos();
-        double atRest = idleRate * (System.nanoTime() - begin);
-        return new Cost(used / NANOS_PER_MILLI, (used - atRest) / NANOS_PER_MILLI);
+        double idleNanos = idleRate * (System.nanoTime() - begin);
+        return new Cost(used / NANOS_PER_MILLI, (used - idleNanos) / NANOS_PER_MILLI);
     }
 
-    /** Of one core, 0 to the number of cores. */
-    private static double cpuRate(long pid, Runnable meanwhile) {
+    /** Returns the average number of cores that the process uses while the action runs. */
+    private static double cpuRate(long pid, Runnable action) {
         long begin = System.nanoTime();
         Duration before = ProcessUsage.cpu(pid);
-        meanwhile.run();
+        action.run();
         return ProcessUsage.cpu(pid).minus(before).toNanos() / (double) (System.nanoTime() - begin);
     }
 
     private static Row row(String subject, List<Cost> costs, double limit) {
         return Row.of(
                 subject,
-                Measure.of("CPU, median", median(costs, Cost::besidesRest), "ms")
-                        .below(limit + AT_MOST),
+                Measure.of("CPU, median", median(costs, Cost::aboveIdle), "ms")
+                        .below(limit + EPSILON),
                 Measure.of("with its CPU at rest", median(costs, Cost::used), "ms"),
                 Measure.of("rounds", costs.size(), ""));
     }

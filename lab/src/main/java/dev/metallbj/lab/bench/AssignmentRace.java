@@ -11,37 +11,37 @@ import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 /**
- * Lets a program give all Services of a lab an address, and measures by the API server's own count of requests: the program is not asked. Time
- * begins just before the process is started, so that the JVM's start and the reading of all Services are part of it. One thread.
+ * Measures how long a process takes to assign IPs to all Services of a lab. Uses the API server's request counts, so
+ * the process is not disturbed. The time includes JVM startup and listing the Services. Not thread-safe.
  */
 final class AssignmentRace {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    /** Time in which a program that writes too much shows it. */
-    private static final Duration AFTERWARDS = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** How long to keep counting afterwards, to detect redundant writes. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
-    private static final Duration PACE = Duration.ofMillis(20);
-    /** Counts are not asked for more often: each time costs the server about ten milliseconds of CPU. */
-    private static final double COUNTING_PACE = 0.4;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    /** The minimum interval between scrapes, in seconds. Each costs the API server about 10 ms of CPU time. */
+    private static final double SCRAPE_INTERVAL_SECONDS = 0.4;
 
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-    private static final int FEW = 10;
-    private static final double NANOS = 1e9;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final int BACKGROUND_WRITES = 10;
+    private static final double NANOS_PER_SECOND = 1e9;
     private static final double MIB = 1 << 20;
 
     private final ApiServer server;
     private final int services;
-    private final Supplier<Child> program;
+    private final Supplier<Child> launcher;
 
     /**
-     * What one program took.
+     * The result of one run. Times are in seconds from the start of the process.
      *
-     * @param firstWrite seconds from its start to its first status
-     * @param addresses to the last status
-     * @param everything to the last status and the last Event
-     * @param cpu of its process until then, in seconds
-     * @param serverCpu of kube-apiserver in the same time
-     * @param peakMiB the most memory it had resident
-     * @param writes it made in all, until some seconds after
+     * @param firstWrite until the first status write
+     * @param addresses until the last status write
+     * @param everything until the last status write and the last Event
+     * @param cpu the CPU time of the process until then
+     * @param serverCpu the CPU time of kube-apiserver in the same period
+     * @param peakMiB the peak resident memory
+     * @param writes all requests, including those of the next few seconds
      */
     record Result(
             double firstWrite,
@@ -52,42 +52,42 @@ final class AssignmentRace {
             double peakMiB,
             RequestCounts writes) {}
 
-    AssignmentRace(Lab lab, int services, Supplier<Child> program) {
+    AssignmentRace(Lab lab, int services, Supplier<Child> launcher) {
         this.server = lab.apiServer();
         this.services = services;
-        this.program = program;
+        this.launcher = launcher;
     }
 
     /**
-     * Runs the program until it is done; ends it.
+     * Runs the process until it has finished its writes, and stops it.
      *
-     * @throws IllegalStateException if it has not written one status and one Event for each Service within 5 minutes, or ends
+     * @throws IllegalStateException if it exits, or has not written a status and an Event per Service within 5 minutes
      */
     Result run() {
         RequestCounts before = server.requests();
-        Course course = new Course(before);
-        Child running = program.get();
+        Milestones milestones = new Milestones(before);
+        Child running = launcher.get();
         try {
-            boolean done = Await.every(PACE, PATIENCE, () -> !running.isAlive() || course.isDone());
+            boolean done = Await.every(POLL_INTERVAL, TIMEOUT, () -> !running.isAlive() || milestones.isDone());
             if (!done || !running.isAlive()) {
                 throw new IllegalStateException(
                         running + " wrote " + server.requests().since(before) + ", exit code " + running.exitCode()
                                 + "; its log ends with:\n" + running.logTail(20));
             }
-            double cpu = ProcessUsage.cpu(running.pid()).toNanos() / NANOS;
-            double serverCpu = course.last.since(before).cpuSeconds();
-            Await.pause(AFTERWARDS);
+            double cpu = ProcessUsage.cpu(running.pid()).toNanos() / NANOS_PER_SECOND;
+            double serverCpu = milestones.last.since(before).cpuSeconds();
+            Await.pause(SETTLE_TIME);
             double peak = ProcessUsage.of(running.pid()).peakResidentBytes() / MIB;
             return new Result(
-                    course.firstWrite.orElse(0),
-                    course.addresses.orElse(0),
-                    course.everything.orElse(0),
+                    milestones.firstWrite.orElse(0),
+                    milestones.addresses.orElse(0),
+                    milestones.everything.orElse(0),
                     cpu,
                     serverCpu,
                     peak,
                     server.requests().since(before));
         } finally {
-            running.stop(STOP_LIMIT);
+            running.stop(STOP_TIMEOUT);
         }
     }
 
@@ -99,8 +99,10 @@ final class AssignmentRace {
         return counts.writes("events", "");
     }
 
-    /** When what was first seen. Asks for the counts only when the number of changes says that they may be complete. */
-    private final class Course {
+    /**
+     * Records when each milestone is reached. Scrapes the counts only once the resourceVersion suggests that it may be.
+     */
+    private final class Milestones {
         private final RequestCounts before;
         private final long revision = server.revision();
         private final long begin = System.nanoTime();
@@ -110,20 +112,20 @@ final class AssignmentRace {
         private OptionalDouble addresses = OptionalDouble.empty();
         private OptionalDouble everything = OptionalDouble.empty();
 
-        Course(RequestCounts before) {
+        Milestones(RequestCounts before) {
             this.before = before;
             this.last = before;
         }
 
         boolean isDone() {
             long changes = server.revision() - revision;
-            double now = (System.nanoTime() - begin) / NANOS;
-            // The server itself changes something now and then.
-            if (changes > FEW && firstWrite.isEmpty()) {
+            double now = (System.nanoTime() - begin) / NANOS_PER_SECOND;
+            // The API server makes a few writes of its own.
+            if (changes > BACKGROUND_WRITES && firstWrite.isEmpty()) {
                 firstWrite = OptionalDouble.of(now);
             }
             boolean complete = changes >= 2L * services;
-            if (complete || changes >= services && now - counted >= COUNTING_PACE) {
+            if (complete || changes >= services && now - counted >= SCRAPE_INTERVAL_SECONDS) {
                 count(now);
             }
             return everything.isPresent();

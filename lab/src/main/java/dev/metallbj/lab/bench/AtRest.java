@@ -5,7 +5,7 @@ import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
@@ -21,35 +21,37 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What both programs cost while nothing happens, as {@code kubectl top} and the power meter show it: renewals of the Lease, gossip of three speakers, watches.
+ * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip
+ * and keep their watches open.
  */
 final class AtRest implements Measurement {
-    /** Memory has its limits up to this many Services. */
-    private static final int USUAL = 1_300;
+    /** The memory targets apply up to this many Services. */
+    private static final int TYPICAL_SERVICES = 1_300;
 
-    private static final int MANY = 10_000;
+    private static final int MAX_SERVICES = 10_000;
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    /** Twice this time passes between the last change and the watch. */
-    private static final Duration QUIET = Duration.ofSeconds(30);
+    /** The measurement starts twice this long after the last write. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(30);
 
-    /** More than they can use. */
+    /** High enough never to throttle a component. */
     private static final int MILLI_CPU = 2_000;
 
     private static final long MEMORY = 100L << 20;
     private static final double MIB = 1 << 20;
-    private static final Limits CONTROLLER = new Limits(0.2, 52);
-    private static final Limits SPEAKER = new Limits(0.3, 58);
+    private static final Targets CONTROLLER = new Targets(0.2, 52);
+    private static final Targets SPEAKER = new Targets(0.3, 58);
     private static final double THREADS_LIMIT = 33;
 
-    /** What is wanted: CPU in seconds a minute, memory in MiB. */
-    private record Limits(double cpu, double anonymous) {}
+    /** The targets for CPU time, in seconds per minute, and anonymous memory, in MiB. */
+    private record Targets(double cpu, double anonymous) {}
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Duration watched = Duration.ofSeconds(effort.of(60, 30));
-        // Pages count for the first who reads them, as on a node where the image is new.
+        Duration period = Duration.ofSeconds(effort.of(60, 30));
+        // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
+        // reads it first.
         Commands.run(
                 "find",
                 "-L",
@@ -66,36 +68,39 @@ final class AtRest implements Measurement {
         try (Lab lab = BenchLab.startGossiping(NODES, progress)) {
             LoopbackWebhook.withCertificate(lab);
             ManyServices services = ManyServices.none(lab);
-            List<Watched> programs = new ArrayList<>();
+            List<MeasuredComponent> components = new ArrayList<>();
             Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
-            programs.add(new Watched(
+            components.add(new MeasuredComponent(
                     "controller",
                     lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)),
                     group,
                     CONTROLLER));
             for (Node node : lab.nodes()) {
                 group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
-                programs.add(new Watched(
-                        "speaker " + programs.size(),
+                components.add(new MeasuredComponent(
+                        "speaker " + components.size(),
                         lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)),
                         group,
                         SPEAKER));
             }
-            programs.forEach(one -> one.program.awaitReady(PATIENCE));
-            for (int count : List.of(0, USUAL, MANY).subList(0, effort.of(3, 2))) {
+            components.forEach(one -> one.component.awaitReady(TIMEOUT));
+            for (int count : List.of(0, TYPICAL_SERVICES, MAX_SERVICES).subList(0, effort.of(3, 2))) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
                 services.grow(count);
-                Await.settled(QUIET, PATIENCE, () -> writes(lab));
-                Await.pause(QUIET);
-                progress.step("watching for " + watched.toSeconds() + " s");
-                programs.forEach(Watched::begin);
-                Await.pause(watched);
-                programs.forEach(one -> rows.accept(one.row(count, watched)));
+                Await.settled(QUIET_PERIOD, TIMEOUT, () -> writes(lab));
+                Await.pause(QUIET_PERIOD);
+                progress.step("measuring for " + period.toSeconds() + " s");
+                components.forEach(MeasuredComponent::begin);
+                Await.pause(period);
+                components.forEach(one -> rows.accept(one.row(count, period)));
             }
         }
     }
 
-    /** Homes, statuses and Events are paced, and go on for minutes after the last address was given. */
+    /**
+     * Counts the components' writes. Homes, statuses and Events are rate limited, so they continue after the last IP is
+     * assigned.
+     */
     private static long writes(Lab lab) {
         return Stream.of(Program.Kind.values())
                 .flatMap(kind -> lab.apiServer().audit(lab.user(kind)).stream())
@@ -104,24 +109,24 @@ final class AtRest implements Measurement {
                 .count();
     }
 
-    /** One program, and what it had used when the watch began. */
-    private static final class Watched {
+    /** A component and its resource usage at the start of the measurement. */
+    private static final class MeasuredComponent {
         private final String subject;
-        private final Program program;
+        private final Program component;
         private final Cgroup group;
-        private final Limits limits;
+        private final Targets targets;
         private Duration cpu = Duration.ZERO;
         private Map<Path, Long> waits = Map.of();
 
-        Watched(String subject, Program program, Cgroup group, Limits limits) {
+        MeasuredComponent(String subject, Program component, Cgroup group, Targets targets) {
             this.subject = subject;
-            this.program = program;
+            this.component = component;
             this.group = group;
-            this.limits = limits;
+            this.targets = targets;
         }
 
         private long pid() {
-            return program.process().pid();
+            return component.process().pid();
         }
 
         void begin() {
@@ -129,17 +134,17 @@ final class AtRest implements Measurement {
             waits = ProcessUsage.waits(pid());
         }
 
-        Row row(int services, Duration watched) {
+        Row row(int services, Duration period) {
             ProcessUsage usage = ProcessUsage.of(pid());
-            double seconds = watched.toNanos() / 1e9;
+            double seconds = period.toNanos() / 1e9;
             return Row.of(
                     String.format(Locale.ROOT, "%s, %,d Services", subject, services),
                     Measure.of("CPU", usage.cpu().minus(cpu).toNanos() / 1e9 * 60 / seconds, "s/min")
-                            .below(limits.cpu + 0.001),
+                            .below(targets.cpu + 0.001),
                     Measure.of("wakeups", newWaits() / seconds, "1/s"),
                     Measure.of("working set", group.workingSet() / MIB, "MiB"),
                     Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB")
-                            .below(services <= USUAL ? limits.anonymous + 0.1 : Measure.NO_LIMIT),
+                            .below(services <= TYPICAL_SERVICES ? targets.anonymous + 0.1 : Measure.NO_LIMIT),
                     Measure.of("threads", usage.threads(), "").below(THREADS_LIMIT));
         }
 

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * {@code make bench}: measures every figure one after the other, prints tables, writes {@code target/bench.json}.
+ * Implements {@code make bench}: runs the benchmarks in sequence, prints tables and writes {@code target/bench.json}.
  *
- * <p>Exit code: 0 everything was measured, whether limits were held or not; 1 something could not be measured; 2 wrong arguments. Numbers are
- * only worth something on a machine that does nothing else; the load average that is printed tells.
+ * <p>Exits with 0 if all benchmarks ran, even if they missed targets; with 1 if a benchmark failed; and with 2 for
+ * invalid arguments. Results are meaningful only on an otherwise idle machine, so the load average is printed.
  */
 public final class Bench {
-    private static final List<Figure> FIGURES = List.of(
+    private static final List<Figure> BENCHMARKS = List.of(
             Figure.quick("service", "time from creating a Service until it has an IP", 25, new OneMoreService()),
             Figure.quick("arp", "ARP reply latency, measured on the client's interface", 15, new ArpLatency()),
             Figure.of("ndp", "NDP reply latency, measured by a client process", new NdpLatency()),
@@ -84,7 +84,6 @@ public final class Bench {
         this.options = options;
     }
 
-    /** Runs it; see the class. */
     public static void main(String[] args) throws IOException {
         Options options;
         try {
@@ -97,27 +96,27 @@ public final class Bench {
         System.exit(new Bench(options).run());
     }
 
-    /** The whole of {@code make bench-quick}, in seconds. */
+    /** Returns the estimated duration of {@code make bench-quick}, in seconds. */
     static long quickSeconds() {
-        return seconds(FIGURES);
+        return seconds(BENCHMARKS);
     }
 
-    /** Of all figures, in the order in which they are measured. */
+    /** Returns the names of all benchmarks in execution order. */
     static List<String> names() {
-        return FIGURES.stream().map(Figure::name).toList();
+        return BENCHMARKS.stream().map(Figure::name).toList();
     }
 
     private int run() throws IOException {
         Instant begin = Instant.now();
         Machine machine = Machine.current();
         System.out.println(machine);
-        List<Figure> chosen = FIGURES.stream().filter(options::wants).toList();
+        List<Figure> chosen = BENCHMARKS.stream().filter(options::wants).toList();
         progress.step(plan(chosen));
         Path json = ProjectFiles.root().resolve("target/bench.json");
         Files.deleteIfExists(json);
         for (int i = 0; i < chosen.size(); i++) {
             measure(chosen.get(i), (i + 1) + " of " + chosen.size());
-            // Each time: what was measured so far survives the end of a run that takes more than an hour.
+            // Write after each benchmark, so that an interrupted run keeps its results.
             JsonReport.write(json, machine, options.effort(), begin, results);
         }
         System.out.println("written: " + json);
@@ -127,45 +126,45 @@ public final class Bench {
         return summary();
     }
 
-    /** What comes, and how long it takes on an idle machine with two cores, where that is known. */
+    /** Lists the selected benchmarks with, if it is known, their duration on an idle two-core machine. */
     private String plan(List<Figure> chosen) {
         String names = chosen.stream().map(Figure::name).collect(Collectors.joining(", "));
         if (options.effort() != Effort.QUICK
-                || !chosen.stream().allMatch(figure -> figure.quickTime().isPresent())) {
-            return chosen.size() + " figures: " + names;
+                || !chosen.stream().allMatch(benchmark -> benchmark.quickTime().isPresent())) {
+            return chosen.size() + " benchmarks: " + names;
         }
-        return chosen.size() + " figures, about " + seconds(chosen) + " s: " + names;
+        return chosen.size() + " benchmarks, about " + seconds(chosen) + " s: " + names;
     }
 
-    private static long seconds(List<Figure> figures) {
-        return figures.stream()
-                .mapToLong(figure -> figure.quickTime().orElse(Duration.ZERO).toSeconds())
+    private static long seconds(List<Figure> benchmarks) {
+        return benchmarks.stream()
+                .mapToLong(benchmark -> benchmark.quickTime().orElse(Duration.ZERO).toSeconds())
                 .sum();
     }
 
-    private void measure(Figure figure, String place) {
+    private void measure(Figure benchmark, String place) {
         long begin = System.nanoTime();
-        Surroundings surroundings = Surroundings.look();
-        progress.step(place + ", " + figure.name() + ": " + figure.title() + " (load average "
-                + MarkdownTable.number(surroundings.load()) + ", pure work "
-                + MarkdownTable.number(surroundings.pureWorkMillis()) + " ms" + estimate(figure) + ")");
+        Surroundings machineState = Surroundings.look();
+        progress.step(place + ", " + benchmark.name() + ": " + benchmark.title() + " (load average "
+                + MarkdownTable.number(machineState.load()) + ", calibration loop "
+                + MarkdownTable.number(machineState.pureWorkMillis()) + " ms" + estimate(benchmark) + ")");
         List<Row> rows = new ArrayList<>();
         try {
-            figure.measurement().measure(options.effort(), progress, rows::add);
+            benchmark.measurement().measure(options.effort(), progress, rows::add);
         } catch (RuntimeException e) {
-            failures.add(figure.name());
-            progress.step(figure.name() + " could not be measured: " + e.getMessage());
+            failures.add(benchmark.name());
+            progress.step(benchmark.name() + " failed: " + e.getMessage());
         }
         if (!rows.isEmpty()) {
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            results.add(new FigureResult(figure.name(), figure.title(), rows, surroundings, took));
+            results.add(new FigureResult(benchmark.name(), benchmark.title(), rows, machineState, took));
             System.out.println("\n" + new MarkdownTable(rows).text());
         }
     }
 
-    private String estimate(Figure figure) {
+    private String estimate(Figure benchmark) {
         return options.effort() == Effort.QUICK
-                ? figure.quickTime()
+                ? benchmark.quickTime()
                         .map(time -> ", about " + time.toSeconds() + " s")
                         .orElse("")
                 : "";
@@ -174,18 +173,18 @@ public final class Bench {
     private void publish(Machine machine, Instant begin) throws IOException {
         Path json = ProjectFiles.get("lab/bench/bench.json");
         Path page = ProjectFiles.get("docs/reference/performance.md");
-        List<FigureResult> whole = results.stream()
+        List<FigureResult> complete = results.stream()
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
-        JsonReport.write(json, machine, options.effort(), begin, whole);
+        JsonReport.write(json, machine, options.effort(), begin, complete);
         Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
         System.out.println("published: lab/bench/bench.json, docs/reference/performance.md");
     }
 
     private int summary() {
         long missed = results.stream().mapToLong(FigureResult::missed).sum();
-        progress.step(results.size() + " figures measured, " + missed + " limits missed"
-                + (failures.isEmpty() ? "" : ", not measured: " + String.join(", ", failures)));
+        progress.step(results.size() + " benchmarks completed, " + missed + " targets missed"
+                + (failures.isEmpty() ? "" : ", failed: " + String.join(", ", failures)));
         return failures.isEmpty() ? 0 : 1;
     }
 }

@@ -5,21 +5,21 @@ import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.util.Map;
 
-/** Labs as the figures need them: our custom resources, one pool, one advertisement. */
+/** Starts labs for benchmarks, with the CRDs, one pool and one advertisement. The caller closes the lab. */
 final class BenchLab {
     /**
-     * For more Services than the documentation ranges have addresses: made for measuring (RFC 2544), and like those never routed. Does not
-     * overlap the lab's cluster IPs.
+     * For more Services than the documentation ranges can hold. Reserved for benchmarks (RFC 2544) and never routed.
+     * Does not overlap the lab's cluster IPs.
      */
     static final String LARGE_POOL = "198.19.0.0/16";
 
-    /** For figures about single addresses (RFC 5737). */
+    /** For benchmarks with few IPs (RFC 5737). */
     static final String SMALL_POOL = "192.0.2.0/24";
 
-    /** The same for IPv6 (RFC 3849). */
+    /** The IPv6 documentation range (RFC 3849). */
     static final String IPV6_POOL = "2001:db8:100::/64";
 
-    /** Where a client's probes go: the only Services that nodes serve in a lab of {@link #startProbed}. */
+    /** The only namespace whose Services get traffic served in a lab from {@link #startProbed}. */
     static final String PROBED = "probed";
 
     private static final int USERS_MILLI_CPU = 100;
@@ -39,41 +39,39 @@ final class BenchLab {
     private BenchLab() {}
 
     /**
-     * Starts one whose speakers do not gossip, so that one of them alone announces its node's share; the caller closes it.
-     *
-     * @param pool a CIDR
+     * Starts a lab without gossip, so that a single speaker announces only its node's share. {@code pool} is a CIDR.
      */
     static Lab start(int nodes, String pool, Progress progress) {
         return start(Lab.builder().nodes(nodes).withoutDataPath().withoutGossip(), pool, progress);
     }
 
-    /** As {@link #start(int, String, Progress)}, without pools and advertisements. */
+    /** Like {@link #start(int, String, Progress)}, without pools and advertisements. */
     static Lab startWithoutPools(int nodes, Progress progress) {
         return start(Lab.builder().nodes(nodes).withoutDataPath().withoutGossip(), progress);
     }
 
-    /** As {@link #start(int, String, Progress)}, and what the programs ask of the API server is written down; the caller closes it. */
+    /** Like {@link #start(int, String, Progress)}, and records the components' API requests. */
     static Lab startAudited(int nodes, Progress progress) {
         return start(
                 Lab.builder().nodes(nodes).withoutDataPath().withoutGossip().audited(), LARGE_POOL, progress);
     }
 
-    /** As {@link #startAudited}, with speakers that gossip; the caller closes it. */
+    /** Like {@link #start(int, String, Progress)}, with gossip and an audit log of the components' API requests. */
     static Lab startGossiping(int nodes, Progress progress) {
         return start(Lab.builder().nodes(nodes).withoutDataPath().audited(), LARGE_POOL, progress);
     }
 
-    /** Starts one whose speakers gossip, and whose nodes serve the Services of namespace {@link #PROBED}; the caller closes it. */
+    /** Starts a lab with gossip whose nodes serve the Services in the namespace {@link #PROBED}. */
     static Lab startProbed(int nodes, Progress progress) {
         return startProbed(Lab.builder().nodes(nodes), progress);
     }
 
-    /** Like {@link #startProbed(int, Progress)}, with other settings of the lab. */
+    /** Like {@link #startProbed(int, Progress)}, with custom lab settings. */
     static Lab startProbed(Lab.Builder builder, Progress progress) {
         return start(builder.dataPathFor(PROBED), SMALL_POOL + ", " + LARGE_POOL, progress);
     }
 
-    /** What users' values files give each program: 100m of CPU and 100 MiB. */
+    /** Creates a cgroup with the resource limits that users commonly set: 100m of CPU and 100Mi of memory. */
     static Cgroup usersLimits(Lab lab, String name) {
         return Cgroup.create(lab.run(), name, USERS_MILLI_CPU, USERS_MEMORY);
     }

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Many addresses to two routers (BIRD): a speaker, and FRR's daemons with the same routes in their configuration. */
+/** Compares a speaker with FRR's daemons when both advertise the same large set of routes to two BIRD routers. */
 final class BgpManyRoutes {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final double MIB = 1 << 20;
     private static final int SAMPLES = 15;
 
@@ -51,8 +51,8 @@ final class BgpManyRoutes {
             List<String> ips = bench.prepare();
             rows.accept(bench.frr(ips));
             bench.speaker(rows);
-            progress.step("within limits, on a busy node");
-            rows.accept(bench.withinLimits(Duration.ofSeconds(effort.of(120, 20))));
+            progress.step("measuring with resource limits on a busy node");
+            rows.accept(bench.measureWithLimits(Duration.ofSeconds(effort.of(120, 20))));
         }
     }
 
@@ -61,7 +61,7 @@ final class BgpManyRoutes {
         objects.apply("BGPAdvertisement", "bench", "");
         ManyServices.create(lab, count);
         Program controller = lab.startController();
-        List<String> ips = AddressWatch.await(lab, ManyServices.NAMESPACE, count, PATIENCE).values().stream()
+        List<String> ips = AddressWatch.await(lab, ManyServices.NAMESPACE, count, TIMEOUT).values().stream()
                 .map(AddressWatch.Seen::ip)
                 .toList();
         controller.stop();
@@ -78,10 +78,10 @@ final class BgpManyRoutes {
         Frr frr = new Frr(lab, node.host());
         long begin = System.nanoTime();
         frr.start(_ -> text.toString());
-        List<Measure> measures = untilAll(begin, frr.daemons());
+        List<Measure> measures = measureUntilAllRoutes(begin, frr.daemons());
         String prefix = ips.getFirst() + "/32";
         measures.add(
-                oneMore(prefix, () -> frr.configure("no network " + prefix), () -> frr.configure("network " + prefix)));
+                measureNewRoute(prefix, () -> frr.configure("no network " + prefix), () -> frr.configure("network " + prefix)));
         frr.configure("bgp shutdown");
         awaitCount(0);
         frr.kill();
@@ -93,8 +93,8 @@ final class BgpManyRoutes {
         routers.forEach(router -> objects.peer(router, ""));
         long begin = System.nanoTime();
         Program speaker = lab.startSpeaker(node);
-        List<Measure> measures = untilAll(begin, List.of(speaker.process()));
-        Await.pause(Duration.ofSeconds(30)); // an Event for each Service keeps the API server busy
+        List<Measure> measures = measureUntilAllRoutes(begin, List.of(speaker.process()));
+        Await.pause(Duration.ofSeconds(30)); // one Event per Service keeps the API server busy
         String name = "service-0";
         String ip = ServiceAddresses.of(lab.kubernetes()
                         .services()
@@ -102,7 +102,7 @@ final class BgpManyRoutes {
                         .withName(name)
                         .require())
                 .getFirst();
-        measures.add(oneMore(
+        measures.add(measureNewRoute(
                 ip + "/32",
                 () -> lab.endpoints().delete(ManyServices.NAMESPACE, name),
                 () -> lab.endpoints().setReady(ManyServices.NAMESPACE, name, List.of(node))));
@@ -111,7 +111,7 @@ final class BgpManyRoutes {
         int seen = speaker.log().size();
         Bird router = routers.getFirst();
         router.birdc("restart node_a");
-        long up = speaker.awaitLog(seen, line -> line.event().equals("sessionUp"), PATIENCE)
+        long up = speaker.awaitLog(seen, line -> line.event().equals("sessionUp"), TIMEOUT)
                 .nanoTime();
         awaitCount(count);
         rows.accept(
@@ -120,7 +120,7 @@ final class BgpManyRoutes {
         awaitCount(0);
     }
 
-    private Row withinLimits(Duration watched) {
+    private Row measureWithLimits(Duration watched) {
         objects.peer(routers.getFirst(), "holdTime: 3s");
         objects.peer(routers.getLast(), "holdTime: 9s, bfdProfile: default");
         Cgroup limits = BenchLab.usersLimits(lab, "speaker");
@@ -129,11 +129,11 @@ final class BgpManyRoutes {
         }
         long begin = System.nanoTime();
         Program speaker = lab.startSpeaker(node, List.of(), Map.of(), Optional.of(limits));
-        List<Measure> measures = untilAll(begin, List.of(speaker.process()));
+        List<Measure> measures = measureUntilAllRoutes(begin, List.of(speaker.process()));
         Await.pause(watched);
         if (!speaker.process().isAlive()) {
             throw new IllegalStateException(
-                    "the speaker has ended:\n" + speaker.process().logTail(5));
+                    "the speaker has exited:\n" + speaker.process().logTail(5));
         }
         measures.add(Measure.of("sessions lost, hold time 3 s", lost(speaker, routers.getFirst()), "")
                 .below(1));
@@ -148,7 +148,7 @@ final class BgpManyRoutes {
                 .count();
     }
 
-    private List<Measure> untilAll(long begin, List<Child> processes) {
+    private List<Measure> measureUntilAllRoutes(long begin, List<Child> processes) {
         awaitCount(count);
         double seconds = (System.nanoTime() - begin) / 1e9;
         List<ProcessUsage> usages =
@@ -165,7 +165,7 @@ final class BgpManyRoutes {
                         "MiB")));
     }
 
-    private Measure oneMore(String prefix, Runnable withdraw, Runnable announce) {
+    private Measure measureNewRoute(String prefix, Runnable withdraw, Runnable announce) {
         List<Duration> times = new ArrayList<>();
         for (int i = 0; i < SAMPLES; i++) {
             withdraw.run();
@@ -174,9 +174,9 @@ final class BgpManyRoutes {
             announce.run();
             Await.require(
                     Duration.ofMillis(1),
-                    PATIENCE,
+                    TIMEOUT,
                     () -> routers.getFirst().routeCount() == count,
-                    () -> prefix + " does not come");
+                    () -> prefix + " was not received by the router");
             times.add(Duration.ofNanos(System.nanoTime() - begin));
         }
         return Measure.of("new route, median", new Samples(times).median(), "ms");
@@ -184,8 +184,8 @@ final class BgpManyRoutes {
 
     private void awaitCount(int wanted) {
         routers.forEach(router -> Await.require(
-                PACE,
-                PATIENCE,
+                POLL_INTERVAL,
+                TIMEOUT,
                 () -> router.routeCount() == wanted,
                 () -> router + " has " + router.routeCount() + " routes, not " + wanted));
     }

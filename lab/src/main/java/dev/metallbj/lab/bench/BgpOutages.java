@@ -16,11 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a client behind FRR loses, spread over three nodes by ECMP, at each thing that can happen to a node, a speaker, a session or the router. */
+/**
+ * Measures a client's packet loss when a node, speaker, session or router fails. The client is behind an FRR router
+ * that spreads its flows over three nodes with ECMP.
+ */
 final class BgpOutages {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PACE = Duration.ofMillis(300);
-    private static final Duration AFTERMATH = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
     private final Lab lab;
     private final BgpManifests objects;
@@ -74,7 +77,7 @@ final class BgpOutages {
                     startSpeaker();
                 });
         fault("speaker killed", () -> speaker.kill(), this::startSpeaker);
-        objects.delete("BGPPeer", router.toString()); // the field cannot be changed
+        objects.delete("BGPPeer", router.toString()); // enableGracefulRestart is immutable
         objects.peer(router, "bfdProfile: fast, enableGracefulRestart: true");
         fault(
                 "speaker replaced, graceful restart",
@@ -98,7 +101,7 @@ final class BgpOutages {
                     String password = "password" + passwords++;
                     router.configure("neighbor nodes password " + password);
                     objects.peer(router, "bfdProfile: fast, enableGracefulRestart: true, password: " + password);
-                    Await.pause(AFTERMATH);
+                    Await.pause(SETTLE_TIME);
                     awaitPaths(3);
                 },
                 () -> {});
@@ -107,16 +110,16 @@ final class BgpOutages {
     private void fault(String subject, Runnable fault, Runnable repair) {
         List<RoutedClient.Seen> all = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
-            Await.pause(AFTERMATH);
+            Await.pause(SETTLE_TIME);
             Await.require(
-                    PACE,
-                    PATIENCE,
+                    POLL_INTERVAL,
+                    TIMEOUT,
                     () -> client.nodes(IP, PORT).size() == 3,
-                    () -> "three nodes do not answer before: " + subject);
-            Await.pause(AFTERMATH);
+                    () -> "not all three nodes serve traffic before the scenario: " + subject);
+            Await.pause(SETTLE_TIME);
             all.add(client.during(IP, PORT, () -> {
                 fault.run();
-                Await.pause(AFTERMATH);
+                Await.pause(SETTLE_TIME);
             }));
             repair.run();
         }
@@ -144,14 +147,14 @@ final class BgpOutages {
 
     private void startSpeaker() {
         speaker = lab.startSpeaker(node);
-        speaker.awaitReady(PATIENCE);
+        speaker.awaitReady(TIMEOUT);
     }
 
     private void awaitPaths(int count) {
         Await.require(
-                PACE,
-                PATIENCE,
+                POLL_INTERVAL,
+                TIMEOUT,
                 () -> router.routes(IP + "/32").size() == count,
-                () -> "the router does not get to " + count + " paths");
+                () -> "the router does not have " + count + " paths");
     }
 }

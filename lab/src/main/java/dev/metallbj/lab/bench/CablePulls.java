@@ -12,24 +12,24 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * The cable of the announcing node is pulled and plugged in again, many times, while a client uses the Service. The address need not come back: the next
- * time it is the cable of whoever has it then. One thread.
+ * Repeatedly unplugs and reconnects the announcing node while a client uses the Service. The IP does not have to move
+ * back: each run unplugs the current owner. Not thread-safe.
  */
 final class CablePulls {
-    /** So that the fault meets every phase of what gossip does at intervals. */
-    private static final int PHASE_MILLIS = 500;
+    /** A random delay of up to this makes the failure hit every phase of gossip's timers. */
+    private static final int JITTER_MILLIS = 500;
 
-    private static final Outage NONE = new Outage(0, 0, 0, Duration.ZERO, false);
-    private static final Duration BEFORE = Duration.ofMillis(50);
+    private static final Outage NO_OUTAGE = new Outage(0, 0, 0, Duration.ZERO, false);
+    private static final Duration LOOKBACK = Duration.ofMillis(50);
 
     private final ProbedCluster cluster;
     private final UdpProbe probe;
     private final Random random = new Random(4);
     private final List<Duration> outages = new ArrayList<>();
-    /** The longest time within an outage during which this client sent nothing: by so much a figure may be too high. */
+    /** The client's longest pause in sending during an outage. A result may be too high by this much. */
     private Duration largestGap = Duration.ZERO;
 
-    private Outage lastOutage = NONE;
+    private Outage lastOutage = NO_OUTAGE;
     private Optional<Node> lastSuccessor = Optional.empty();
 
     CablePulls(ProbedCluster cluster, UdpProbe probe) {
@@ -38,25 +38,25 @@ final class CablePulls {
     }
 
     /**
-     * Pulls it once; returns when the node is back.
+     * Unplugs the announcing node once, and returns when it has rejoined.
      *
-     * @throws IllegalStateException if no other node takes over, or the node does not come back
+     * @throws IllegalStateException if no other node takes over, or the node does not rejoin
      */
     void once() {
         Node owner = cluster.announcer(probe);
-        Await.pause(Duration.ofMillis(random.nextInt(PHASE_MILLIS)));
+        Await.pause(Duration.ofMillis(random.nextInt(JITTER_MILLIS)));
         long fault = System.nanoTime();
         owner.host().unplug();
         try {
             lastSuccessor = Optional.of(cluster.awaitAnswersFromOther(probe, owner));
-            note(probe.settledReport().between(fault - BEFORE.toNanos(), System.nanoTime()));
+            recordOutage(probe.settledReport().between(fault - LOOKBACK.toNanos(), System.nanoTime()));
         } finally {
             owner.host().plugIn();
         }
         cluster.awaitMembers();
     }
 
-    private void note(UdpReport report) {
+    private void recordOutage(UdpReport report) {
         Outage outage = report.longestOutage()
                 .orElseThrow(() -> new IllegalStateException("no probe was lost when the cable was pulled: " + report));
         outages.add(outage.duration());
@@ -66,12 +66,14 @@ final class CablePulls {
         }
     }
 
-    /** The outage of the last pull. */
     Outage lastOutage() {
         return lastOutage;
     }
 
-    /** How long the last pull's node had been silent when the other declared it dead, by that one's log; empty if it has not logged it yet. */
+    /**
+     * Returns how long the last unplugged node had been silent when its successor declared it dead, or empty if the
+     * successor has not logged that yet.
+     */
     Optional<String> lastSilentMillis() {
         return lastSuccessor.stream()
                 .flatMap(node -> cluster.speaker(node).log().stream())
@@ -81,16 +83,14 @@ final class CablePulls {
                 .reduce((before, last) -> last);
     }
 
-    /** Of all outages so far. */
     Samples outages() {
         return new Samples(outages);
     }
 
     /**
-     * All outages so far.
+     * Summarizes all outages. Both limits are in milliseconds, or {@link Measure#NO_LIMIT}.
      *
-     * @param medianLimit milliseconds, or {@link Measure#NO_LIMIT}
-     * @param limit for the longest, the same
+     * @param limit applies to the longest outage
      */
     Row row(String subject, double medianLimit, double limit) {
         Samples samples = outages();

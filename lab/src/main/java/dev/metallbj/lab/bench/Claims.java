@@ -9,35 +9,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The gratuitous frames that a client of the lab receives, from the start of this until it is closed. One thread. */
+/** Captures the gratuitous ARP frames that the lab's client receives until this object is closed. Not thread-safe. */
 final class Claims implements AutoCloseable {
-    private static final long SECOND = 1_000_000_000L;
-    private static final double MILLI = 1e6;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final double NANOS_PER_MILLI = 1e6;
 
-    /** The reply and the request form. */
-    private static final int FORMS = 2;
+    /** Each round has one ARP reply and one ARP request per IP. */
+    private static final int FRAMES_PER_ROUND = 2;
 
     private final Wire wire;
     private final Set<String> moved;
 
-    /** @param moved the addresses that may be claimed */
+    /** Starts the capture. {@code moved} holds the IPs that are expected to be claimed. */
     Claims(Lab lab, Set<String> moved) {
         this.wire = lab.client().capture("arp");
         this.moved = moved;
     }
 
     /**
-     * When the first round went out, counted from a moment.
+     * Returns the times of the first round of frames.
      *
-     * @param from by {@link System#nanoTime}
-     * @param limitMillis for the last frame of the round
+     * @param from the reference time, by {@link System#nanoTime}
+     * @param limitMillis the target for the last frame of the round
      */
     List<Measure> measures(long from, double limitMillis) {
         List<Long> replies = new ArrayList<>();
         List<Long> round = new ArrayList<>();
         timesByAddress().values().forEach(times -> {
             replies.add(times.getFirst());
-            round.addAll(times.subList(0, Math.min(FORMS, times.size())));
+            round.addAll(times.subList(0, Math.min(FRAMES_PER_ROUND, times.size())));
         });
         if (replies.size() < moved.size()) {
             throw new IllegalStateException(
@@ -46,29 +46,31 @@ final class Claims implements AutoCloseable {
         replies.sort(null);
         round.sort(null);
         return List.of(
-                Measure.of("first claim", (replies.getFirst() - from) / MILLI, "ms"),
-                Measure.of("each claimed", (replies.getLast() - from) / MILLI, "ms")
+                Measure.of("first claim", (replies.getFirst() - from) / NANOS_PER_MILLI, "ms"),
+                Measure.of("each claimed", (replies.getLast() - from) / NANOS_PER_MILLI, "ms")
                         .below(limitMillis),
-                Measure.of("first round", (round.getLast() - from) / MILLI, "ms")
+                Measure.of("first round", (round.getLast() - from) / NANOS_PER_MILLI, "ms")
                         .below(limitMillis));
     }
 
-    /** The most frames of the later rounds within any second. */
+    /** Returns the peak number of frames per second after the first round. */
     Measure laterInASecond() {
         List<Long> later = new ArrayList<>();
         timesByAddress()
                 .values()
-                .forEach(times -> later.addAll(times.subList(Math.min(FORMS, times.size()), times.size())));
+                .forEach(times -> later.addAll(times.subList(Math.min(FRAMES_PER_ROUND, times.size()), times.size())));
         return Measure.of("later frames in a second, most", mostInASecond(later), "");
     }
 
-    /** The most of these times, by {@link System#nanoTime} and in any order, that lie within one second. */
+    /**
+     * Returns the largest number of these {@link System#nanoTime} values, in any order, that fall within one second.
+     */
     static int mostInASecond(List<Long> times) {
         List<Long> sorted = times.stream().sorted().toList();
         int most = 0;
         int begin = 0;
         for (int i = 0; i < sorted.size(); i++) {
-            while (sorted.get(i) - sorted.get(begin) >= SECOND) {
+            while (sorted.get(i) - sorted.get(begin) >= NANOS_PER_SECOND) {
                 begin++;
             }
             most = Math.max(most, i - begin + 1);
@@ -76,7 +78,7 @@ final class Claims implements AutoCloseable {
         return most;
     }
 
-    /** Frames for addresses that have not moved. */
+    /** Counts the frames for IPs that did not move. */
     Measure forOthers() {
         long others = claims().stream()
                 .filter(claim -> !moved.contains(claim.ip().toString()))

@@ -1,20 +1,20 @@
 package dev.metallbj.lab.bench;
 
 /**
- * How much there is in a cluster.
+ * The number of objects in a cluster.
  *
- * @param services of type LoadBalancer
- * @param endpoints of each Service, up to 100
- * @param nodes as objects of the API
- * @param pools with one advertisement each
+ * @param services LoadBalancer Services
+ * @param endpoints endpoints per Service, up to 100
+ * @param nodes Node objects
+ * @param pools pools, each with one advertisement
  */
 record ClusterSize(int services, int endpoints, int nodes, int pools) {
-    /** So many times as many Services, with their endpoints, and pools. */
+    /** Multiplies the number of Services and pools. */
     ClusterSize times(int factor) {
         return new ClusterSize(services * factor, endpoints, nodes, pools * factor);
     }
 
-    /** With so many times as many nodes. */
+    /** Multiplies the number of nodes. */
     ClusterSize onTimes(int factor) {
         return new ClusterSize(services, endpoints, nodes * factor, pools);
     }

@@ -1,11 +1,11 @@
 package dev.metallbj.lab.bench;
 
-/** How long to measure: {@link #FULL} for numbers to publish, {@link #QUICK} to see whether something has become worse. */
+/** How long to measure: {@link #FULL} for published results, {@link #QUICK} for detecting regressions. */
 enum Effort {
     FULL,
     QUICK;
 
-    /** One of two numbers: of samples, of seconds. */
+    /** Selects the value for this effort, such as a sample count or a number of seconds. */
     int of(int full, int quick) {
         return this == FULL ? full : quick;
     }

@@ -3,7 +3,7 @@ package dev.metallbj.lab.bench;
 import dev.metallbj.lab.probe.UdpProbe;
 import java.util.function.Consumer;
 
-/** How long a client has no answer when the announcing node's cable is pulled: from its last answered probe to the next one. */
+/** Measures the outage after the announcing node is unplugged, from the last answered probe to the next one. */
 final class Failover implements Measurement {
     private static final double MEDIAN_LIMIT_MILLIS = 400;
     private static final double LIMIT_MILLIS = 600;

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The same as {@link Failover} where speakers have little CPU and much to do: each within 100m and 100 MiB, 1,300 Services, and an ARP storm.
- * And whether any of them is taken for dead meanwhile without being so.
+ * Measures failover like {@link Failover}, under load: each speaker is limited to 100m and 100Mi, and there are 1,300
+ * Services and an ARP storm. Also checks that no live speaker is declared dead.
  */
 final class FailoverLoaded implements Measurement {
     private static final int SERVICES = 1_300;
@@ -22,29 +22,29 @@ final class FailoverLoaded implements Measurement {
     private static final int FOREIGN_PER_MILLI = 5;
     private static final int ANNOUNCED_PER_MILLI = 1;
     private static final double LIMIT_MILLIS = 1_000;
-    /** The later gratuitous rounds of 1,300 addresses, at 500 frames/s, and the lines and Events that wait. */
-    private static final Duration TO_REST = Duration.ofSeconds(30);
+    /** Covers the remaining gratuitous ARP rounds for 1,300 IPs at 500 frames/s, and the queued logs and Events. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
 
-    private static final Duration BETWEEN = Duration.ofSeconds(3);
+    private static final Duration RUN_INTERVAL = Duration.ofSeconds(3);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Optional<String> reason = Cgroup.unavailable();
         if (reason.isPresent()) {
-            throw new IllegalStateException("not measured within limits: " + reason.get());
+            throw new IllegalStateException("cannot apply resource limits: " + reason.get());
         }
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(SERVICES, MILLI_CPU), progress);
                 UdpProbe probe = cluster.probe()) {
-            progress.step("waiting until the gratuitous rounds are over");
-            Await.pause(TO_REST);
+            progress.step("waiting for the gratuitous ARP rounds to finish");
+            Await.pause(SETTLE_TIME);
             try (ArpStorm storm = storm(cluster)) {
-                rows.accept(calm(cluster, probe, storm, Duration.ofMinutes(effort.of(30, 2)), progress));
+                rows.accept(measureWithoutFailure(cluster, probe, storm, Duration.ofMinutes(effort.of(30, 2)), progress));
                 rows.accept(pull(cluster, probe, effort.of(20, 5), progress));
             }
         }
     }
 
-    /** From a machine of its own. */
+    /** Starts the storm from a separate host. */
     private static ArpStorm storm(ProbedCluster cluster) {
         List<String> foreign =
                 IntStream.range(1, 255).mapToObj(i -> "203.0.113." + i).toList();
@@ -55,8 +55,8 @@ final class FailoverLoaded implements Measurement {
                         new ArpStorm.Part(cluster.addresses(), ANNOUNCED_PER_MILLI)));
     }
 
-    /** Nothing fails, so nothing may be taken over. */
-    private static Row calm(ProbedCluster cluster, UdpProbe probe, ArpStorm storm, Duration time, Progress progress) {
+    /** Runs the storm without any failure, so no IP may move. */
+    private static Row measureWithoutFailure(ProbedCluster cluster, UdpProbe probe, ArpStorm storm, Duration time, Progress progress) {
         progress.step("storm for " + time.toMinutes() + " minutes");
         int failovers = cluster.logged("failover");
         int moves = cluster.logged("leaderChanged");
@@ -83,7 +83,10 @@ final class FailoverLoaded implements Measurement {
                 .orElse(0);
     }
 
-    /** What has moved: after some pulls one speaker would announce all, and take over three times as much. */
+    /**
+     * Moves the IPs back. Otherwise one speaker would end up with all of them, and a failover would move three times as
+     * many.
+     */
     private static void bringAllHome(ProbedCluster cluster, UdpProbe probe) {
         Node owner = cluster.owner();
         List<String> moved = cluster.addressesOf(owner);
@@ -96,11 +99,11 @@ final class FailoverLoaded implements Measurement {
         CablePulls pulls = new CablePulls(cluster, probe);
         for (int i = 0; i < runs; i++) {
             pulls.once();
-            Await.pause(BETWEEN);
+            Await.pause(RUN_INTERVAL);
             progress.step("outage " + pulls.lastOutage() + "; declared dead after "
                     + pulls.lastSilentMillis().orElse("?") + " ms");
             bringAllHome(cluster, probe);
-            Await.pause(BETWEEN);
+            Await.pause(RUN_INTERVAL);
         }
         return pulls.row("ARP storm, cable pulled", Measure.NO_LIMIT, LIMIT_MILLIS);
     }

@@ -4,19 +4,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Something that is measured by itself.
+ * Describes one benchmark.
  *
- * @param name one word, as {@code --only} takes it
- * @param title what is measured, in one line
- * @param quickTime how long it takes with {@link Effort#QUICK} on two idle cores, if it belongs to the few that {@code make bench-quick} measures; empty if not
- * @param measurement carries it out
+ * @param name the name for {@code --only}
+ * @param title a one-line description
+ * @param quickTime the duration with {@link Effort#QUICK} on two idle cores, or empty if {@code make bench-quick} omits
+ *     it
+ * @param measurement runs the benchmark
  */
 record Figure(String name, String title, Optional<Duration> quickTime, Measurement measurement) {
     static Figure of(String name, String title, Measurement measurement) {
         return new Figure(name, title, Optional.empty(), measurement);
     }
 
-    /** One that {@code make bench-quick} measures too, within so many seconds. */
+    /** Describes a benchmark that is also part of {@code make bench-quick}, where it takes {@code seconds}. */
     static Figure quick(String name, String title, int seconds, Measurement measurement) {
         return new Figure(name, title, Optional.of(Duration.ofSeconds(seconds)), measurement);
     }

@@ -4,16 +4,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A figure that was measured.
+ * The result of one benchmark.
  *
- * @param name as {@code --only} takes it
- * @param title what was measured
- * @param rows as measured
- * @param surroundings just before
- * @param took how long all of it took, its lab included
+ * @param name the name for {@code --only}
+ * @param surroundings the state of the machine just before the benchmark
+ * @param took the total duration, including setup
  */
 record FigureResult(String name, String title, List<Row> rows, Surroundings surroundings, Duration took) {
-    /** How many limits were not held. */
+    /** Counts the missed targets. */
     long missed() {
         return rows.stream()
                 .flatMap(row -> row.measures().stream())

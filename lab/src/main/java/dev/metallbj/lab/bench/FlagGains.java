@@ -2,7 +2,7 @@ package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,26 +12,26 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What each JVM flag of the start scripts is good for: memory and CPU of both programs when it is as the JVM would have it, by
- * {@code JAVA_OPTS}, which come after the script's own. No Services, one run each.
+ * Measures the effect of each JVM flag in the start scripts on the memory and CPU usage of both components. Each run
+ * resets one flag to the JVM's default through {@code JAVA_OPTS}, which overrides the script. There are no Services.
  *
- * <p>Under some flags the JVM refuses the AOT cache, which costs more than they gain: such a row says so, and is to be compared with the row in which
- * the cache is left out and nothing else.
+ * <p>With some flags the JVM rejects the AOT cache, which costs more than the flag saves. Such a row is marked, and
+ * must be compared with the row that only disables the cache.
  */
 final class FlagGains implements Measurement {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration TO_REST = Duration.ofSeconds(8);
-    /** Such a row is to be compared with "the same" alone. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(8);
+    /** Marks a row that is comparable only with the row "the same". */
     private static final String NO_CACHE = ", no AOT cache";
 
     private static final double MIB = 1 << 20;
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     /**
      * A change to the flags.
      *
-     * @param subject what is different
-     * @param options that override the script's
+     * @param subject the row name
+     * @param options JVM options that override those of the start script
      */
     private record Variant(String subject, String options) {}
 
@@ -39,7 +39,7 @@ final class FlagGains implements Measurement {
             new Variant("as in the start scripts", ""),
             new Variant("the same", "-XX:AOTMode=off"),
             new Variant("G1 instead of `UseSerialGC`", "-XX:-UseSerialGC -XX:+UseG1GC"),
-            // What the JVM takes on a machine with 24 GiB and without a container's limit.
+            // The JVM's defaults on a machine with 24 GiB and no container limit.
             new Variant("heap sizes of the JVM", "-Xms384m -Xmx6g -Xmn128m"),
             new Variant("heap free ratios of the JVM", "-XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=70"),
             new Variant("`-Xss1m`", "-Xss1m"),
@@ -65,10 +65,10 @@ final class FlagGains implements Measurement {
         Map<String, String> environment = Map.of("JAVA_OPTS", variant.options);
         Program controller = lab.startController(List.of(), environment, Optional.empty());
         Program speaker = lab.startSpeaker(lab.nodes().getFirst(), List.of(), environment, Optional.empty());
-        controller.awaitReady(PATIENCE);
-        speaker.awaitReady(PATIENCE);
+        controller.awaitReady(TIMEOUT);
+        speaker.awaitReady(TIMEOUT);
         boolean cached = usesCache(controller) && usesCache(speaker);
-        Await.pause(TO_REST);
+        Await.pause(SETTLE_TIME);
         List<Measure> measures = new ArrayList<>(measures("controller", controller));
         measures.addAll(measures("speaker", speaker));
         controller.stop();
@@ -76,19 +76,19 @@ final class FlagGains implements Measurement {
         return new Row(variant.subject + (cached ? "" : NO_CACHE), measures);
     }
 
-    /** As the program says at its start. */
-    private static boolean usesCache(Program program) {
-        return program.awaitLog(line -> line.event().equals("jvm"), PATIENCE)
+    /** Reads from the startup log whether the JVM accepted the AOT cache. */
+    private static boolean usesCache(Program component) {
+        return component.awaitLog(line -> line.event().equals("jvm"), TIMEOUT)
                 .json()
                 .path("aotCache")
                 .asBoolean();
     }
 
-    private static List<Measure> measures(String name, Program program) {
-        ProcessUsage usage = ProcessUsage.of(program.process().pid());
+    private static List<Measure> measures(String name, Program component) {
+        ProcessUsage usage = ProcessUsage.of(component.process().pid());
         return List.of(
                 Measure.of(name + " RSS", usage.residentBytes() / MIB, "MiB"),
                 Measure.of(name + " anonymous", usage.anonymousBytes() / MIB, "MiB"),
-                Measure.of(name + " CPU", usage.cpu().toNanos() / NANOS, "s"));
+                Measure.of(name + " CPU", usage.cpu().toNanos() / NANOS_PER_SECOND, "s"));
     }
 }

@@ -7,25 +7,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What both programs take of the machine, with and without Services, unlimited and within the limits that users set: 100m of CPU and 100 MiB.
- * One program runs at a time. There are three nodes and one speaker, so that it announces about a third.
+ * Measures the startup time, CPU and memory usage of both components, with and without Services, and with and without
+ * limits of 100m and 100Mi. One component runs at a time. The speaker is on one of three nodes, so it announces about a
+ * third of the Services.
  */
 final class Footprint implements Measurement {
     private static final int SERVICES = 1_300;
-    private static final int MANY = 10_000;
+    private static final int MAX_SERVICES = 10_000;
     private static final int NODES = 3;
 
     /**
-     * What a row's numbers should stay below; {@link #ANY} for no limit.
+     * The upper targets for a row. {@link #ANY} means no target.
      *
-     * @param residentMiB RSS
-     * @param anonymousMiB anonymous memory
-     * @param peakMiB the cgroup's peak
-     * @param cpuSeconds until settled
-     * @param readySeconds until ready
-     * @param firstSeconds until the first address
+     * @param peakMiB the cgroup's peak memory usage
+     * @param cpuSeconds the CPU time until the component has settled
+     * @param firstSeconds the time until the first IP is assigned or announced
      */
-    private record Wanted(
+    private record Targets(
             double residentMiB,
             double anonymousMiB,
             double peakMiB,
@@ -33,7 +31,7 @@ final class Footprint implements Measurement {
             double readySeconds,
             double firstSeconds) {
         static final double ANY = Measure.NO_LIMIT;
-        static final Wanted NOTHING = new Wanted(ANY, ANY, ANY, ANY, ANY, ANY);
+        static final Targets NOTHING = new Targets(ANY, ANY, ANY, ANY, ANY, ANY);
 
         Measure limit(Measure measure) {
             return measure.below(
@@ -49,21 +47,21 @@ final class Footprint implements Measurement {
         }
     }
 
-    private static final Wanted CONTROLLER = new Wanted(85, 45, 80, 2, 18, 22);
-    private static final Wanted SPEAKER = new Wanted(92, 50, 85, 2, Wanted.ANY, 15);
-    private static final Wanted WITH_MANY = new Wanted(110, 65, Wanted.ANY, 5.5, Wanted.ANY, Wanted.ANY);
+    private static final Targets CONTROLLER = new Targets(85, 45, 80, 2, 18, 22);
+    private static final Targets SPEAKER = new Targets(92, 50, 85, 2, Targets.ANY, 15);
+    private static final Targets LARGE_CLUSTER = new Targets(110, 65, Targets.ANY, 5.5, Targets.ANY, Targets.ANY);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Lab lab = BenchLab.start(NODES, BenchLab.LARGE_POOL, progress)) {
-            progress.step("making the webhook's certificate");
+            progress.step("creating the webhook certificate");
             LoopbackWebhook.withCertificate(lab);
             FootprintRuns runs = new FootprintRuns(lab, lab.nodes(), effort, progress);
-            rows.accept(runs.controller("no Services", false, 0, Wanted.NOTHING::limit));
-            rows.accept(runs.speaker("no Services", false, Wanted.NOTHING::limit));
+            rows.accept(runs.controller("no Services", false, 0, Targets.NOTHING::limit));
+            rows.accept(runs.speaker("no Services", false, Targets.NOTHING::limit));
             progress.step("creating " + SERVICES + " Services");
             ManyServices services = ManyServices.create(lab, SERVICES);
-            rows.accept(runs.controller("1,300 pending", false, SERVICES, Wanted.NOTHING::limit));
+            rows.accept(runs.controller("1,300 pending", false, SERVICES, Targets.NOTHING::limit));
             rows.accept(runs.controller("1,300 assigned", false, SERVICES, CONTROLLER::limit));
             rows.accept(runs.speaker("1,300 assigned", false, SPEAKER::limit));
             if (effort == Effort.FULL) {
@@ -77,30 +75,30 @@ final class Footprint implements Measurement {
         if (!canLimit(progress)) {
             return;
         }
-        // The one without an address tells when the controller gives the first one.
+        // One pending Service shows when the controller assigns its first IP.
         services.grow(SERVICES + 1);
         rows.accept(runs.controller("1,300 assigned, 1 pending", true, SERVICES + 1, CONTROLLER::limit));
         rows.accept(runs.speaker("1,300 assigned", true, SPEAKER::limit));
-        progress.step("taking all addresses away");
+        progress.step("clearing all assigned IPs");
         services.clearAddresses();
-        rows.accept(runs.controller("1,300 pending", true, SERVICES + 1, Wanted.NOTHING::limit));
+        rows.accept(runs.controller("1,300 pending", true, SERVICES + 1, Targets.NOTHING::limit));
     }
 
     private static void many(FootprintRuns runs, ManyServices services, Consumer<Row> rows, Progress progress) {
-        progress.step("creating Services up to " + MANY);
-        services.grow(MANY);
-        rows.accept(runs.controller("1,300 assigned, 8,700 pending", false, MANY, Wanted.NOTHING::limit));
-        rows.accept(runs.controller("10,000 assigned", false, MANY, WITH_MANY::limit));
-        rows.accept(runs.speaker("10,000 assigned", false, WITH_MANY::limit));
+        progress.step("creating Services up to " + MAX_SERVICES);
+        services.grow(MAX_SERVICES);
+        rows.accept(runs.controller("1,300 assigned, 8,700 pending", false, MAX_SERVICES, Targets.NOTHING::limit));
+        rows.accept(runs.controller("10,000 assigned", false, MAX_SERVICES, LARGE_CLUSTER::limit));
+        rows.accept(runs.speaker("10,000 assigned", false, LARGE_CLUSTER::limit));
         if (canLimit(progress)) {
-            rows.accept(runs.controller("10,000 assigned", true, MANY, WITH_MANY::limit));
-            rows.accept(runs.speaker("10,000 assigned", true, WITH_MANY::limit));
+            rows.accept(runs.controller("10,000 assigned", true, MAX_SERVICES, LARGE_CLUSTER::limit));
+            rows.accept(runs.speaker("10,000 assigned", true, LARGE_CLUSTER::limit));
         }
     }
 
     private static boolean canLimit(Progress progress) {
         Optional<String> reason = Cgroup.unavailable();
-        reason.ifPresent(text -> progress.step("not measured within limits: " + text));
+        reason.ifPresent(text -> progress.step("cannot apply resource limits: " + text));
         return reason.isEmpty();
     }
 }

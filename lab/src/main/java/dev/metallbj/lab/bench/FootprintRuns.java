@@ -3,7 +3,7 @@ package dev.metallbj.lab.bench;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
 import java.util.List;
@@ -15,42 +15,42 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Programs that start, are measured and stop, one after the other. One thread.
+ * Starts, measures and stops one component at a time. Not thread-safe.
  *
- * @param lab whose first node's speaker is started; it has the webhook's certificate
- * @param nodes all of the cluster, also those without a machine
+ * @param lab must have the webhook certificate; the speaker runs on its first node
+ * @param nodes all nodes of the cluster, including those without a host
  */
 record FootprintRuns(Lab lab, List<Node> nodes, Effort effort, Progress progress) {
     /**
-     * The controller.
+     * Measures the controller.
      *
-     * @param limited within 100m of CPU and 100 MiB
-     * @param services that have an address when it has settled
-     * @param wanted adds the limits that a measure should hold
+     * @param limited whether to limit it to 100m and 100Mi
+     * @param services the number of Services that have an IP once it has settled
+     * @param withTarget adds the target to a measure
      */
-    Row controller(String circumstances, boolean limited, int services, UnaryOperator<Measure> wanted) {
-        Optional<Cgroup> limits = limits("controller", circumstances, limited);
-        String subject = begin("controller", circumstances, limited);
+    Row controller(String scenario, boolean limited, int services, UnaryOperator<Measure> withTarget) {
+        Optional<Cgroup> limits = limits("controller", scenario, limited);
+        String subject = begin("controller", scenario, limited);
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), ManyServices.NAMESPACE)) {
-            Program program = lab.startController(LoopbackWebhook.FLAGS, Map.of(), limits);
-            return finish(program, subject, limits, wanted, () -> watch.count() == services, watch::firstAfter);
+            Program component = lab.startController(LoopbackWebhook.FLAGS, Map.of(), limits);
+            return finish(component, subject, limits, withTarget, () -> watch.count() == services, watch::firstAfter);
         }
     }
 
-    /** The speaker of the first node, which has settled when it announces its share; see {@link #controller}. */
-    Row speaker(String circumstances, boolean limited, UnaryOperator<Measure> wanted) {
-        Optional<Cgroup> limits = limits("speaker", circumstances, limited);
-        String subject = begin("speaker", circumstances, limited);
+    /** Like {@link #controller}, for the first node's speaker, which has settled once it announces its share. */
+    Row speaker(String scenario, boolean limited, UnaryOperator<Measure> withTarget) {
+        Optional<Cgroup> limits = limits("speaker", scenario, limited);
+        String subject = begin("speaker", scenario, limited);
         Node node = lab.nodes().getFirst();
         int share = share(node);
-        Program program = lab.startSpeaker(node, List.of(), Map.of(), limits);
+        Program component = lab.startSpeaker(node, List.of(), Map.of(), limits);
         return finish(
-                program,
+                component,
                 subject,
                 limits,
-                wanted,
-                () -> Announced.count(program) == share,
-                begin -> Announced.first(program));
+                withTarget,
+                () -> Announced.count(component) == share,
+                begin -> Announced.first(component));
     }
 
     private int share(Node node) {
@@ -59,35 +59,35 @@ record FootprintRuns(Lab lab, List<Node> nodes, Effort effort, Progress progress
         }
     }
 
-    private String begin(String program, String circumstances, boolean limited) {
-        String subject = program + ", " + circumstances + (limited ? ", 100m + 100Mi" : "");
+    private String begin(String component, String scenario, boolean limited) {
+        String subject = component + ", " + scenario + (limited ? ", 100m + 100Mi" : "");
         progress.step(subject);
         return subject;
     }
 
-    private Optional<Cgroup> limits(String program, String circumstances, boolean limited) {
-        String name = program + "-" + circumstances.replace(' ', '-').replace(",", "");
+    private Optional<Cgroup> limits(String component, String scenario, boolean limited) {
+        String name = component + "-" + scenario.replace(' ', '-').replace(",", "");
         return limited ? Optional.of(BenchLab.usersLimits(lab, name)) : Optional.empty();
     }
 
-    /** What takes a moment with a whole core takes half a minute with a tenth of one. */
+    /** Waits longer with limits: work that takes a few seconds on a full core takes half a minute with 100m. */
     private ProgramFootprint.Calm calm(Optional<Cgroup> limits) {
         int before = limits.isPresent() ? effort.of(45, 7) : effort.of(10, 7);
         return new ProgramFootprint.Calm(Duration.ofSeconds(before), Duration.ofSeconds(effort.of(30, 5)));
     }
 
     private Row finish(
-            Program program,
+            Program component,
             String subject,
             Optional<Cgroup> limits,
-            UnaryOperator<Measure> wanted,
+            UnaryOperator<Measure> withTarget,
             BooleanSupplier settled,
             LongFunction<OptionalLong> first) {
         try {
-            List<Measure> measures = new ProgramFootprint(program, limits, calm(limits)).measure(settled, first);
-            return new Row(subject, measures.stream().map(wanted).toList());
+            List<Measure> measures = new ProgramFootprint(component, limits, calm(limits)).measure(settled, first);
+            return new Row(subject, measures.stream().map(withTarget).toList());
         } finally {
-            program.stop();
+            component.stop();
         }
     }
 }

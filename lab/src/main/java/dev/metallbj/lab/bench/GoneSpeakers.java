@@ -9,19 +9,20 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * What a client notices when the speaker of the announcing node is replaced or dies while the node lives: the address must stay where it is. And when the node dies
- * while another speaker answers in its name, or a switch does not let it.
+ * Measures what a client observes when the announcing speaker is replaced or killed while its node stays up, in which
+ * case the IP must not move. Also covers a node that fails while it has a stand-in, and a switch that drops the
+ * stand-in's replies.
  */
 final class GoneSpeakers implements Measurement {
     private static final int MILLI_CPU = 100;
 
-    /** Between the two Pods of a rolling update, and until a speaker that died is started again. */
-    private static final Duration GONE = Duration.ofSeconds(3);
+    /** How long the node has no speaker, during a rolling update or after a crash. */
+    private static final Duration DOWNTIME = Duration.ofSeconds(3);
 
-    private static final int REMEMBERED = 3;
+    private static final int RUNS_BETWEEN_RESTARTS = 3;
 
-    /** For whatever a start still causes. */
-    private static final Duration AFTERWARDS = Duration.ofMillis(1_200);
+    /** Covers the delayed effects of a speaker's start. */
+    private static final Duration SETTLE_TIME = Duration.ofMillis(1_200);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -29,7 +30,7 @@ final class GoneSpeakers implements Measurement {
             Session session = new Session(cluster, effort.of(10, 3), "", progress, rows);
             session.replaced();
             session.killed();
-            session.forbidden();
+            session.standInBlocked();
             session.poweredOff();
         }
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
@@ -39,7 +40,7 @@ final class GoneSpeakers implements Measurement {
         }
     }
 
-    /** Of one cluster; each kind has probes of its own. */
+    /** Runs the scenarios on one cluster, each with its own probes. */
     private record Session(ProbedCluster cluster, int runs, String limits, Progress progress, Consumer<Row> rows) {
         void replaced() {
             AbsenceSamples samples = new AbsenceSamples(cluster.owner(), progress);
@@ -47,7 +48,7 @@ final class GoneSpeakers implements Measurement {
                 Lab lab = cluster.lab();
                 cluster.owner().endSpeakerPod(lab.namespace());
                 cluster.speaker(cluster.owner()).stop();
-                Await.pause(GONE);
+                Await.pause(DOWNTIME);
                 cluster.startSpeakerUntilReady(cluster.owner());
             });
             rows.accept(samples.stayed("speaker replaced" + limits, 1));
@@ -57,15 +58,17 @@ final class GoneSpeakers implements Measurement {
             AbsenceSamples samples = new AbsenceSamples(cluster.owner(), progress);
             watch("speaker killed", samples, () -> {
                 cluster.speaker(cluster.owner()).kill();
-                Await.pause(GONE);
+                Await.pause(DOWNTIME);
                 cluster.startSpeakerUntilReady(cluster.owner());
             });
             rows.accept(samples.stayed("speaker killed" + limits, Measure.NO_LIMIT));
         }
 
-        /** The time for which a speaker is stood in for is that of several absences together: those who remember are replaced. */
+        /**
+         * Restarts the other speakers regularly, because the stand-in time limit applies to recent absences in total.
+         */
         private void forgetAbsences(int run) {
-            if (run % REMEMBERED == 0) {
+            if (run % RUNS_BETWEEN_RESTARTS == 0) {
                 cluster.lab().nodes().stream()
                         .filter(node -> !node.equals(cluster.owner()))
                         .forEach(this::restart);
@@ -77,17 +80,17 @@ final class GoneSpeakers implements Measurement {
             cluster.startSpeakerUntilReady(node);
         }
 
-        /** The speaker first, and then the node. */
+        /** Kills the speaker, and then unplugs its node. */
         void poweredOff() {
             Node owner = cluster.owner();
             AbsenceSamples samples = new AbsenceSamples(owner, progress);
             for (int i = 0; i < runs; i++) {
                 forgetAbsences(i);
                 cluster.speaker(owner).kill();
-                Await.pause(GONE);
+                Await.pause(DOWNTIME);
                 once(samples, () -> {
                     owner.host().unplug();
-                    Await.pause(GONE);
+                    Await.pause(DOWNTIME);
                 });
                 owner.host().plugIn();
                 cluster.startSpeakerUntilReady(cluster.owner());
@@ -96,8 +99,10 @@ final class GoneSpeakers implements Measurement {
             rows.accept(samples.moved("speaker killed, cable pulled 3 s later", Duration.ZERO));
         }
 
-        /** Each time a speaker that has not tried it yet: all are new. */
-        void forbidden() {
+        /**
+         * Makes the switch drop stand-in replies. Each run restarts all speakers, so that none has learned this yet.
+         */
+        void standInBlocked() {
             Node owner = cluster.owner();
             AbsenceSamples first = new AbsenceSamples(owner, progress);
             AbsenceSamples again = new AbsenceSamples(owner, progress);
@@ -108,7 +113,7 @@ final class GoneSpeakers implements Measurement {
                     cluster.bringHome();
                     once(samples, () -> {
                         cluster.speaker(owner).kill();
-                        Await.pause(GONE);
+                        Await.pause(DOWNTIME);
                     });
                     cluster.startSpeakerUntilReady(cluster.owner());
                 }
@@ -119,20 +124,20 @@ final class GoneSpeakers implements Measurement {
             rows.accept(again.moved("speaker killed again, same switch", Duration.ZERO));
         }
 
-        private void watch(String what, AbsenceSamples samples, Runnable deed) {
+        private void watch(String what, AbsenceSamples samples, Runnable action) {
             progress.step(what + limits + ", " + runs + " times");
             for (int i = 0; i < runs; i++) {
                 forgetAbsences(i);
-                once(samples, deed);
+                once(samples, action);
             }
         }
 
-        private void once(AbsenceSamples samples, Runnable deed) {
+        private void once(AbsenceSamples samples, Runnable action) {
             try (UdpProbe udp = cluster.probe();
                     AnswerProbe arp = AnswerProbe.start(cluster.lab().client(), ProbedCluster.IP)) {
                 long begin = System.nanoTime();
-                deed.run();
-                Await.pause(AFTERWARDS);
+                action.run();
+                Await.pause(SETTLE_TIME);
                 long end = System.nanoTime();
                 samples.add(
                         udp.settledReport().between(begin, end), arp.report().between(begin, end), begin);

@@ -17,8 +17,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * What gossip costs one speaker at rest, by the size of the group: the CPU time of its thread, and its payload bytes both ways. The agents run in
- * this JVM with real sockets on loopback addresses, encrypted, with the fast profile; a figure is the mean of all. No lab.
+ * Measures the CPU time of an idle speaker's gossip thread and its payload bytes in both directions, by group size. The
+ * members run in this JVM on loopback sockets, with encryption and the fast profile. Results are means over all
+ * members.
  */
 final class GossipCost implements Measurement {
     private static final Duration WARM_UP = Duration.ofSeconds(10);
@@ -47,7 +48,7 @@ final class GossipCost implements Measurement {
                 Measure.of("packets", used.packets / seconds, "1/s"));
     }
 
-    /** Of all agents together. */
+    /** The totals of all members. */
     private record Usage(long nanos, long cpuNanos, double bytes, double packets) {
         Usage since(Usage before) {
             return new Usage(
@@ -59,7 +60,7 @@ final class GossipCost implements Measurement {
         private final List<GossipMember> members = new ArrayList<>();
         private final List<SpeakerPod> pods = new CopyOnWriteArrayList<>();
 
-        /** One after the other, as a DaemonSet starts them. */
+        /** Starts the members one at a time, like a DaemonSet. */
         Members(int count) {
             LoopbackAddresses addresses = new LoopbackAddresses();
             Encryption encryption = Encryption.with(

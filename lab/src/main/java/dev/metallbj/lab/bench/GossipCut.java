@@ -16,37 +16,38 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The announcing node's gossip is cut off from the two others by a packet filter, while the segment stays whole: every speaker thinks that the others
- * are dead, and must not act on it. What the client sees, and with 1,000 addresses how much the speakers ask.
+ * Blocks gossip between the announcing node and the other two while the layer 2 segment keeps working. The speakers
+ * declare each other dead, but must not take over any IP. Measures what the client observes and, with 1,000 IPs, the
+ * rate of ownership probes.
  */
 final class GossipCut implements Measurement {
-    private static final int MANY = 1_000;
-    private static final double MOST_QUESTIONS = 200;
-    private static final Duration BETWEEN = Duration.ofSeconds(3);
+    private static final int IP_COUNT = 1_000;
+    private static final double MAX_PROBES_PER_SECOND = 200;
+    private static final Duration RUN_INTERVAL = Duration.ofSeconds(3);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Duration cut = Duration.ofSeconds(effort.of(60, 10));
         try (ProbedCluster cluster = ProbedCluster.start(ProbedCluster.Settings.NOTHING_ELSE, progress);
                 UdpProbe udp = cluster.probe()) {
-            Seen seen = new Seen();
+            Totals totals = new Totals();
             int runs = effort.of(20, 2);
             for (int i = 0; i < runs; i++) {
-                run(cluster, udp, cut, seen);
-                progress.step("run " + (i + 1) + " of " + runs + ": answered by two " + seen.doubled + " times, lost "
-                        + seen.lost);
+                run(cluster, udp, cut, totals);
+                progress.step("run " + (i + 1) + " of " + runs + ": duplicate replies " + totals.doubled + ", lost probes "
+                        + totals.lost);
             }
-            rows.accept(new Row("one address, " + cut.toSeconds() + " s each", seen.measures()));
+            rows.accept(new Row("one address, " + cut.toSeconds() + " s each", totals.measures()));
         }
-        int services = effort.of(MANY, 200) - 1;
+        int services = effort.of(IP_COUNT, 200) - 1;
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(services, 0), progress);
                 UdpProbe udp = cluster.probe()) {
             rows.accept(many(cluster, udp, cut, services + 1));
         }
     }
 
-    /** What the client saw in all runs. */
-    private static final class Seen {
+    /** The client's totals over all runs. */
+    private static final class Totals {
         private int runs;
         private int doubled;
         private int unanswered;
@@ -71,41 +72,44 @@ final class GossipCut implements Measurement {
         }
     }
 
-    private static void run(ProbedCluster cluster, UdpProbe udp, Duration cut, Seen seen) {
+    private static void run(ProbedCluster cluster, UdpProbe udp, Duration cut, Totals totals) {
         long begin = System.nanoTime();
         try (AnswerProbe arp = AnswerProbe.start(cluster.lab().client(), ProbedCluster.IP)) {
             cluster.lab().segment().blockBetweenNodes(cluster.owner().host(), GossipSetup.PORT);
             Await.pause(cut);
-            seen.add(arp.report(), udp.settledReport().between(begin, System.nanoTime()));
+            totals.add(arp.report(), udp.settledReport().between(begin, System.nanoTime()));
         } finally {
             cluster.lab().segment().heal();
         }
         cluster.awaitMembers();
-        Await.pause(BETWEEN);
+        Await.pause(RUN_INTERVAL);
     }
 
     private static Row many(ProbedCluster cluster, UdpProbe udp, Duration cut, int addresses) {
         List<Wire> wires = new ArrayList<>();
-        Seen seen = new Seen();
+        Totals totals = new Totals();
         try {
             for (Node node : cluster.lab().nodes()) {
-                wires.add(questionsOf(node.host().port()));
+                wires.add(captureArpRequests(node.host().port()));
             }
-            run(cluster, udp, cut, seen);
+            run(cluster, udp, cut, totals);
             int most = wires.stream()
                     .mapToInt(wire -> Claims.mostInASecond(questions(wire)))
                     .max()
                     .orElse(0);
-            List<Measure> measures = new ArrayList<>(seen.measures());
-            measures.add(Measure.of("questions in a second, most", most, "").below(MOST_QUESTIONS + 1));
+            List<Measure> measures = new ArrayList<>(totals.measures());
+            measures.add(Measure.of("questions in a second, most", most, "").below(MAX_PROBES_PER_SECOND + 1));
             return new Row(addresses + " addresses, " + cut.toSeconds() + " s", measures);
         } finally {
             wires.forEach(Wire::close);
         }
     }
 
-    /** What a node's speaker asks; its kernel asks too, but only for addresses of the segment. */
-    private static Wire questionsOf(Port port) {
+    /**
+     * Captures a speaker's ARP requests. The node's kernel sends some too, but only for addresses in the segment's
+     * subnet.
+     */
+    private static Wire captureArpRequests(Port port) {
         return Wire.on(
                 port, "arp[6:2] = 1 and ether src " + port.addresses().mac() + " and not dst net 198.51.100.0/24");
     }

@@ -14,16 +14,17 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * One node is cut off from the two others for 15 s, while clients reach both sides. How long after the healing all speakers count each
- * other, and how long another node answers for an address than the one that has it from then on, alone or as well.
+ * Partitions one node from the other two for 15 s, while clients can reach both sides. Measures how long after the
+ * partition heals all speakers see each other again, and how long a node other than the final owner still replies for
+ * an IP.
  */
 final class HealedPartition implements Measurement {
-    private static final Duration CUT = Duration.ofSeconds(15);
+    private static final Duration PARTITION_TIME = Duration.ofSeconds(15);
     private static final double LIMIT_MILLIS = 1_000;
     private static final int ADDRESSES = 6;
     private static final Duration ARP_INTERVAL = Duration.ofMillis(10);
-    private static final Duration AFTERWARDS = Duration.ofSeconds(5);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -34,9 +35,9 @@ final class HealedPartition implements Measurement {
             List<Node> nodes = cluster.lab().nodes();
             for (int i = 0; i < runs; i++) {
                 Node alone = nodes.get(i % nodes.size());
-                progress.step(alone + " is cut off");
+                progress.step(alone + " is partitioned");
                 Run run = Run.of(cluster, alone);
-                progress.step("requests that nobody answered since the healing: " + run.unanswered);
+                progress.step("unanswered ARP requests since the partition healed: " + run.unanswered);
                 views.add(run.views);
                 owners.add(run.owners);
             }
@@ -56,11 +57,11 @@ final class HealedPartition implements Measurement {
     }
 
     /**
-     * Times since the healing.
+     * The result of one run. Durations start when the partition heals.
      *
-     * @param views until every speaker counted all alive
-     * @param owners until the last request that another answered than the node that has the address from then on
-     * @param unanswered requests that nobody answered
+     * @param views until every speaker sees all members alive
+     * @param owners until the last request that a node other than the final owner replied to
+     * @param unanswered the number of requests without a reply
      */
     private record Run(Duration views, Duration owners, int unanswered) {
         static Run of(ProbedCluster cluster, Node alone) {
@@ -70,22 +71,22 @@ final class HealedPartition implements Measurement {
                     probes.add(AnswerProbe.start(cluster.lab().client(), ip, ARP_INTERVAL));
                 }
                 cluster.lab().segment().cutFromNodes(alone.host());
-                Await.pause(CUT);
+                Await.pause(PARTITION_TIME);
                 long healed = System.nanoTime();
                 cluster.lab().segment().heal();
                 int all = cluster.lab().nodes().size();
                 Await.require(
-                        PACE,
+                        POLL_INTERVAL,
                         ProbedCluster.PATIENCE,
                         () -> cluster.speakers().stream().allMatch(speaker -> ProbedCluster.alive(speaker) == all),
-                        () -> "the speakers do not count each other again");
+                        () -> "the speakers have not all rejoined the gossip group");
                 Duration views = Duration.ofNanos(System.nanoTime() - healed);
-                Await.pause(AFTERWARDS);
+                Await.pause(SETTLE_TIME);
                 long last = healed;
                 int unanswered = 0;
                 for (AnswerProbe probe : probes) {
                     AnswerReport report = probe.report().between(healed, System.nanoTime());
-                    last = Math.max(last, lastWrong(report).orElse(healed));
+                    last = Math.max(last, lastReplyFromNonOwner(report).orElse(healed));
                     unanswered += report.unanswered();
                 }
                 return new Run(views, Duration.ofNanos(last - healed), unanswered);
@@ -95,8 +96,8 @@ final class HealedPartition implements Measurement {
             }
         }
 
-        /** When the last request was sent that another answered than the node that alone answers in the end, if one does. */
-        private static OptionalLong lastWrong(AnswerReport report) {
+        /** Returns the send time of the last request that a node other than the final owner replied to. */
+        private static OptionalLong lastReplyFromNonOwner(AnswerReport report) {
             Optional<MacAddress> owner =
                     report.owners().stream().map(Tenure::owner).reduce((before, last) -> last);
             return report.questions().stream()

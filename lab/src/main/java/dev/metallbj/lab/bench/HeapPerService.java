@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much heap one more Service takes, for good: both programs run while Services are added, and their live objects are counted at two sizes. The
- * controller has given all of them their addresses, the speaker is one of three and announces a third. One thread.
+ * Measures the heap that each additional Service retains, by counting the live objects of both running components at
+ * different sizes. All Services have IPs, and the speaker announces a third of them. Not thread-safe.
  */
 final class HeapPerService implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration PACE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** After the last write: the watch tells it, and what is said about it is written. */
-    private static final Duration AFTERMATH = Duration.ofSeconds(2);
+    /** Covers the watch event for the last write, and the writes that follow from it. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
 
-    /** Arrays of characters: what parsers and writers of JSON work in, some 20 KiB for each thread. Texts are arrays of bytes. */
-    private static final String BUFFERS = "[C";
+    /** Character arrays are the JSON buffers, about 20 KiB per thread. Strings use byte arrays. */
+    private static final String BUFFER_CLASS = "[C";
 
-    /** Classes in a list. */
-    private static final int SHOWN = 25;
+    /** The number of classes to list. */
+    private static final int LISTED_CLASSES = 25;
 
-    /** The live objects of both programs at one size. */
+    /** The live objects of both components at one number of Services. */
     record Count(int services, LiveHeap controller, LiveHeap speaker) {}
 
     private final Lab lab;
@@ -39,7 +39,7 @@ final class HeapPerService implements AutoCloseable {
     private final Program controller;
     private final Program speaker;
 
-    /** Starts both programs; there is no Service yet. */
+    /** Starts both components, without any Services. */
     HeapPerService(Lab lab, Progress progress) {
         this.lab = lab;
         this.progress = progress;
@@ -50,15 +50,15 @@ final class HeapPerService implements AutoCloseable {
         this.speaker = lab.startSpeaker(node);
     }
 
-    /** Adds Services up to so many, and counts when both programs have done all there is to do about them. */
+    /** Adds Services up to {@code wanted}, and counts the live objects once both components are idle. */
     Count count(int wanted) {
         progress.step("adding Services up to " + wanted);
         services.grow(wanted);
-        watch.requireCount(wanted, PATIENCE);
+        watch.requireCount(wanted, TIMEOUT);
         int share = Announced.share(node, lab.nodes(), watch.addresses().values());
-        Announced.await(share, PATIENCE, List.of(speaker));
-        Await.require(PACE, PATIENCE, () -> statuses() == share, () -> statuses() + " statuses, not " + share);
-        Await.pause(AFTERMATH);
+        Announced.await(share, TIMEOUT, List.of(speaker));
+        Await.require(POLL_INTERVAL, TIMEOUT, () -> statuses() == share, () -> statuses() + " statuses, not " + share);
+        Await.pause(SETTLE_TIME);
         Count count = new Count(
                 wanted,
                 LiveHeap.of(controller.process().pid()),
@@ -68,18 +68,18 @@ final class HeapPerService implements AutoCloseable {
         return count;
     }
 
-    /** Bytes for each of the Services between the two counts, but for the buffers of threads that were at work a moment ago. */
+    /** Returns the bytes per added Service, excluding the buffers of recently active threads. */
     static double bytes(LiveHeap few, LiveHeap many, int difference) {
-        long buffers = many.since(few).getOrDefault(BUFFERS, 0L);
+        long buffers = many.since(few).getOrDefault(BUFFER_CLASS, 0L);
         return (double) (many.total() - few.total() - buffers) / difference;
     }
 
-    /** The same by class, the greatest first: {@code 48.0 java.lang.String}. */
+    /** Returns the bytes per added Service by class, largest first, such as {@code 48.0 java.lang.String}. */
     static List<String> byClass(LiveHeap few, LiveHeap many, int difference) {
         List<Map.Entry<String, Long>> all = new ArrayList<>(many.since(few).entrySet());
         all.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
         return all.stream()
-                .limit(SHOWN)
+                .limit(LISTED_CLASSES)
                 .map(one -> "%.1f %s".formatted((double) one.getValue() / difference, one.getKey()))
                 .toList();
     }

@@ -12,21 +12,23 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * How long answers take: of the speaker, for the address that it announces, and of the kernel of the same node for its own address, asked in turns.
+ * The reply latencies of a speaker for its announced IP and of the node's kernel for its own, in alternating requests.
  *
- * @param requests to each
- * @param speaker the answers that came
- * @param kernel the same
+ * @param requests the number of requests to each
+ * @param speaker the latencies of the speaker's replies
+ * @param kernel the latencies of the kernel's replies
  */
 record InTurns(int requests, Samples speaker, Samples kernel) {
     private static final double MEDIAN_LIMIT = 2.5;
     private static final double P99_LIMIT = 4;
-    private static final double AT_MOST = 0.001;
-    private static final Duration PAUSE = Duration.ofMillis(2);
+    private static final double EPSILON = 0.001;
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(2);
     private static final int WARM_UP = 500;
 
-    /** @param question asks for an address; empty = no answer */
-    static InTurns ask(OneAddress one, int requests, Function<IpAddress, Optional<Duration>> question) {
+    /**
+     * Takes the samples. {@code request} sends a request for an IP and returns the latency, or empty without a reply.
+     */
+    static InTurns ask(OneAddress one, int requests, Function<IpAddress, Optional<Duration>> request) {
         List<Duration> speaker = new ArrayList<>();
         List<Duration> kernel = new ArrayList<>();
         for (int i = -WARM_UP; i < requests; i++) {
@@ -34,30 +36,32 @@ record InTurns(int requests, Samples speaker, Samples kernel) {
                 speaker.clear();
                 kernel.clear();
             }
-            question.apply(one.ip()).ifPresent(speaker::add);
-            Await.pause(PAUSE);
-            question.apply(one.nodeIp()).ifPresent(kernel::add);
-            Await.pause(PAUSE);
+            request.apply(one.ip()).ifPresent(speaker::add);
+            Await.pause(REQUEST_INTERVAL);
+            request.apply(one.nodeIp()).ifPresent(kernel::add);
+            Await.pause(REQUEST_INTERVAL);
         }
         return new InTurns(requests, new Samples(speaker), new Samples(kernel));
     }
 
-    /** As a program on another machine sees it, from before it gives its question to the kernel until it holds the answer. */
-    static void measure(Questioner questioner, OneAddress one, int requests, Progress progress, Consumer<Row> rows) {
-        progress.step(requests + " requests by one program, and as many to the kernel");
-        Map<IpAddress, byte[]> questions =
-                Map.of(one.ip(), questioner.question(one.ip()), one.nodeIp(), questioner.question(one.nodeIp()));
-        InTurns seen = ask(one, requests, ip -> questioner.ask(questions.getOrDefault(ip, new byte[0]), ip));
-        rows.accept(seen.row("a program asks: the speaker", seen.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
-        rows.accept(seen.row("a program asks: the kernel", seen.kernel, Measure.NO_LIMIT, Measure.NO_LIMIT));
-        rows.accept(seen.ratio("a program asks: speaker / kernel, times", MEDIAN_LIMIT + AT_MOST, P99_LIMIT + AT_MOST));
+    /**
+     * Measures the latency that a process on another host sees, from before its send call until it has read the reply.
+     */
+    static void measure(Questioner requester, OneAddress one, int requests, Progress progress, Consumer<Row> rows) {
+        progress.step(requests + " requests each to the speaker and the kernel, timed in user space");
+        Map<IpAddress, byte[]> frames =
+                Map.of(one.ip(), requester.question(one.ip()), one.nodeIp(), requester.question(one.nodeIp()));
+        InTurns latencies = ask(one, requests, ip -> requester.ask(frames.getOrDefault(ip, new byte[0]), ip));
+        rows.accept(latencies.row("a program asks: the speaker", latencies.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(latencies.row("a program asks: the kernel", latencies.kernel, Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(latencies.ratio("a program asks: speaker / kernel, times", MEDIAN_LIMIT + EPSILON, P99_LIMIT + EPSILON));
     }
 
     /**
-     * The answers of one of the two.
+     * Summarizes the speaker's or the kernel's samples. Either limit may be {@link Measure#NO_LIMIT}.
      *
-     * @param p99Limit milliseconds, or {@link Measure#NO_LIMIT}
-     * @param lostLimit for requests without an answer, the same
+     * @param p99Limit in milliseconds
+     * @param lostLimit for the number of unanswered requests
      */
     Row row(String subject, Samples samples, double p99Limit, double lostLimit) {
         return Row.of(
@@ -69,7 +73,7 @@ record InTurns(int requests, Samples speaker, Samples kernel) {
                 Measure.of("requests", requests, ""));
     }
 
-    /** How many times as long the speaker takes. */
+    /** Returns the ratio of the speaker's latency to the kernel's. */
     Row ratio(String subject, double medianLimit, double p99Limit) {
         return Row.of(
                 subject,

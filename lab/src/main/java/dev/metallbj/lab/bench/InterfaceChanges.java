@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A node's second interface is switched on, gets another MAC, leaves a bridge or is made anew, and the client asks every 2 ms. From the start of the
- * {@code ip} command to the first answer there; the start of that process is in it.
+ * Measures how soon a speaker replies on a second interface that is brought up, gets a new MAC, leaves a bridge or is
+ * recreated. The client sends a request every 2 ms. The time includes starting the {@code ip} command.
  */
 final class InterfaceChanges implements Measurement {
     private static final double LIMIT_MILLIS = 150;
-    private static final Duration PAUSE = Duration.ofMillis(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final String NAME = "eth1";
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String INTERFACE = "eth1";
     private static final MacAddress MAC = MacAddress.parse("02:00:c6:33:64:f1");
     private static final MacAddress OTHER_MAC = MacAddress.parse("02:00:c6:33:64:f2");
 
@@ -29,10 +29,10 @@ final class InterfaceChanges implements Measurement {
         int runs = effort.of(20, 5);
         try (OneAddress one = OneAddress.start(progress)) {
             Session session = new Session(one, runs, progress, rows);
-            session.measure("switched on", MAC, session::down, "link set " + NAME + " up");
-            session.measure("another MAC", OTHER_MAC, session::up, "link set " + NAME + " address " + OTHER_MAC);
-            session.measure("released from a bridge", MAC, session::enslave, "link set " + NAME + " nomaster");
-            session.measure("made anew", MAC, session::remove, session.making());
+            session.measure("switched on", MAC, session::down, "link set " + INTERFACE + " up");
+            session.measure("another MAC", OTHER_MAC, session::up, "link set " + INTERFACE + " address " + OTHER_MAC);
+            session.measure("released from a bridge", MAC, session::enslave, "link set " + INTERFACE + " nomaster");
+            session.measure("made anew", MAC, session::remove, session.createCommand());
         }
     }
 
@@ -47,7 +47,7 @@ final class InterfaceChanges implements Measurement {
                     wire.clear();
                     long begin = System.nanoTime();
                     node().ipBatch(List.of(command.split("\n")));
-                    times.add(Duration.ofNanos(answered(wire, mac) - begin));
+                    times.add(Duration.ofNanos(awaitReply(wire, mac) - begin));
                 }
             }
             Samples samples = new Samples(times);
@@ -58,21 +58,21 @@ final class InterfaceChanges implements Measurement {
                     Measure.of("runs", runs, "")));
         }
 
-        private long answered(Wire wire, MacAddress mac) {
+        private long awaitReply(Wire wire, MacAddress mac) {
             byte[] request = client().arpRequest(one.ip());
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (System.nanoTime() - end < 0) {
                 client().inject(request);
-                var answer = wire.await(frame -> isAnswer(frame, mac), PAUSE);
+                var answer = wire.await(frame -> isReply(frame, mac), REQUEST_INTERVAL);
                 if (answer.isPresent()) {
                     return answer.get().nanoTime();
                 }
             }
-            throw new IllegalStateException("no answer from " + mac + " for " + one.ip() + " within " + PATIENCE + "; "
+            throw new IllegalStateException("no reply from " + mac + " for " + one.ip() + " within " + TIMEOUT + "; "
                     + one.speaker().process().logTail(10));
         }
 
-        private boolean isAnswer(Frame frame, MacAddress mac) {
+        private boolean isReply(Frame frame, MacAddress mac) {
             IpAddress ip = one.ip();
             return frame.arp()
                     .filter(arp -> arp.senderIp().equals(ip)
@@ -82,37 +82,38 @@ final class InterfaceChanges implements Measurement {
         }
 
         void remove() {
-            if (node().ip("-brief", "link").contains(NAME + "@")) {
-                node().ip("link", "del", NAME);
+            if (node().ip("-brief", "link").contains(INTERFACE + "@")) {
+                node().ip("link", "del", INTERFACE);
             }
         }
 
-        private void make() {
+        private void recreate() {
             remove();
-            node().ipBatch(List.of(making().split("\n")));
+            node().ipBatch(List.of(createCommand().split("\n")));
         }
 
         private void up() {
-            make();
+            recreate();
         }
 
         private void down() {
-            make();
-            node().ip("link", "set", NAME, "down");
+            recreate();
+            node().ip("link", "set", INTERFACE, "down");
         }
 
         private void enslave() {
-            make();
+            recreate();
             if (!node().ip("-brief", "link").contains("bridge1")) {
                 node().ip("link", "add", "bridge1", "type", "bridge");
             }
-            node().ip("link", "set", NAME, "master", "bridge1");
+            node().ip("link", "set", INTERFACE, "master", "bridge1");
         }
 
-        // A second MAC on the cable of the first interface: what it hears is what the first one hears.
-        String making() {
+        // Returns the command that creates a macvlan interface, which receives the same broadcasts as the first
+        // interface.
+        String createCommand() {
             String first = one.lab().nodes().getFirst().host().port().interfaceName();
-            return "link add " + NAME + " link " + first + " address " + MAC + " up type macvlan mode bridge";
+            return "link add " + INTERFACE + " link " + first + " address " + MAC + " up type macvlan mode bridge";
         }
 
         private Namespace node() {

@@ -10,24 +10,24 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Runs a benchmark of JMH. Each of its cases has JVMs of its own, so that what was compiled for one does not slow down or speed up another, with the
- * compiler and collector that the controller runs with: C1 alone, serial.
+ * Runs a JMH benchmark. Each case gets its own JVMs, so that code compiled for one cannot affect another. They use the
+ * controller's compiler and garbage collector: C1 only, and the serial collector.
  */
 final class Jmh {
     private static final String[] JVM = {
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
         "-XX:+UseCompactObjectHeaders",
-        // More than the controller has: 100,000 addresses are in use here.
+        // More than the controller's heap, because 100,000 IPs are in use here.
         "-Xmx512m",
-        // JMH looks into objects by means that the JVM would complain about.
+        // JMH uses sun.misc.Unsafe, which the JVM would warn about.
         "--sun-misc-unsafe-memory-access=allow"
     };
 
     private Jmh() {}
 
     /**
-     * Measures all cases of a benchmark; a few seconds each.
+     * Runs all cases of a benchmark, for a few seconds each.
      *
      * @throws IllegalStateException if the benchmark fails
      */
@@ -50,7 +50,7 @@ final class Jmh {
         }
     }
 
-    /** The result of one case. */
+    /** Finds the result of the case with this parameter value. */
     static RunResult find(Collection<RunResult> results, String parameter, Enum<?> value) {
         return results.stream()
                 .filter(result -> result.getParams().getParam(parameter).equals(value.name()))
@@ -58,12 +58,12 @@ final class Jmh {
                 .orElseThrow(() -> new IllegalStateException("JMH did not measure " + value));
     }
 
-    /** What was measured, in the unit of the benchmark. */
+    /** Returns the score in the benchmark's unit. */
     static double score(RunResult result) {
         return result.getPrimaryResult().getScore();
     }
 
-    /** Half of the interval in which the mean lies with 99.9%, as far as the runs tell. */
+    /** Returns the half-width of the 99.9% confidence interval. */
     static double error(RunResult result) {
         return result.getPrimaryResult().getScoreError();
     }

@@ -13,37 +13,37 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that was measured, for programs to compare. Each figure says when, how thoroughly and on what machine. The format:
+ * Reads and writes benchmark results as JSON, each with its time, effort and machine. The format is described in
  * docs/development/benchmarks.md, "Format of bench.json".
  */
 final class JsonReport {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-    /** Grows by one when a reader of before would misread what is written. */
+    /** Increment this when a change would make existing readers misread the file. */
     private static final int FORMAT = 2;
 
-    private static final double MILLIS = 1_000;
+    private static final double MILLIS_PER_SECOND = 1_000;
 
     private JsonReport() {}
 
-    /** Writes {@code file}; a figure that is there and was not measured now stays as it is. */
+    /** Writes the results to {@code file}, and keeps the existing entries of other benchmarks. */
     static void write(Path file, Machine machine, Effort effort, Instant begin, List<FigureResult> results)
             throws IOException {
         ObjectNode root = MAPPER.createObjectNode();
         root.put("format", FORMAT);
-        ArrayNode figures = root.putArray("figures");
+        ArrayNode benchmarks = root.putArray("figures");
         for (JsonNode older : older(file)) {
             String name = older.path("name").asText();
             if (results.stream().noneMatch(result -> result.name().equals(name))) {
-                figures.add(older);
+                benchmarks.add(older);
             }
         }
         for (FigureResult result : results) {
-            ObjectNode figure = figures.addObject();
-            add(figure, result);
-            figure.put("begin", begin.toString());
-            figure.put("effort", effort.name());
-            figure.putObject("machine")
+            ObjectNode benchmark = benchmarks.addObject();
+            add(benchmark, result);
+            benchmark.put("begin", begin.toString());
+            benchmark.put("effort", effort.name());
+            benchmark.putObject("machine")
                     .put("cores", machine.cores())
                     .put("memoryMiB", machine.memoryMiB())
                     .put("kernel", machine.kernel())
@@ -53,30 +53,30 @@ final class JsonReport {
         Files.writeString(file, MAPPER.writeValueAsString(root) + "\n");
     }
 
-    /** The figures of {@code file}, as {@link #write} left them. */
+    /** Reads a file that {@link #write} has written. */
     static List<PublishedFigure> read(Path file) throws IOException {
-        List<PublishedFigure> figures = new ArrayList<>();
-        for (JsonNode figure : MAPPER.readTree(file.toFile()).path("figures")) {
-            JsonNode machine = figure.path("machine");
+        List<PublishedFigure> benchmarks = new ArrayList<>();
+        for (JsonNode benchmark : MAPPER.readTree(file.toFile()).path("figures")) {
+            JsonNode machine = benchmark.path("machine");
             List<Row> rows = new ArrayList<>();
-            for (JsonNode row : figure.path("rows")) {
+            for (JsonNode row : benchmark.path("rows")) {
                 List<Measure> measures = new ArrayList<>();
                 row.path("measures").forEach(measure -> measures.add(measure(measure)));
                 rows.add(new Row(row.path("subject").asText(), measures));
             }
-            figures.add(new PublishedFigure(
-                    figure.path("name").asText(),
-                    Instant.parse(figure.path("begin").asText()),
+            benchmarks.add(new PublishedFigure(
+                    benchmark.path("name").asText(),
+                    Instant.parse(benchmark.path("begin").asText()),
                     new Machine(
                             machine.path("cores").asInt(),
                             machine.path("memoryMiB").asLong(),
                             machine.path("kernel").asText(),
                             machine.path("java").asText()),
-                    Effort.valueOf(figure.path("effort").asText()),
-                    figure.path("loadBefore").asDouble(),
+                    Effort.valueOf(benchmark.path("effort").asText()),
+                    benchmark.path("loadBefore").asDouble(),
                     rows));
         }
-        return figures;
+        return benchmarks;
     }
 
     private static Measure measure(JsonNode node) {
@@ -94,13 +94,13 @@ final class JsonReport {
         return Files.exists(file) ? MAPPER.readTree(file.toFile()).path("figures") : MAPPER.createArrayNode();
     }
 
-    private static void add(ObjectNode figure, FigureResult result) {
-        figure.put("name", result.name());
-        figure.put("title", result.title());
-        figure.put("seconds", result.took().toMillis() / MILLIS);
-        figure.put("loadBefore", result.surroundings().load());
-        figure.put("pureWorkMillis", result.surroundings().pureWorkMillis());
-        ArrayNode rows = figure.putArray("rows");
+    private static void add(ObjectNode benchmark, FigureResult result) {
+        benchmark.put("name", result.name());
+        benchmark.put("title", result.title());
+        benchmark.put("seconds", result.took().toMillis() / MILLIS_PER_SECOND);
+        benchmark.put("loadBefore", result.surroundings().load());
+        benchmark.put("pureWorkMillis", result.surroundings().pureWorkMillis());
+        ArrayNode rows = benchmark.putArray("rows");
         for (Row row : result.rows()) {
             ObjectNode node = rows.addObject().put("subject", row.subject());
             ArrayNode measures = node.putArray("measures");

@@ -3,7 +3,7 @@ package dev.metallbj.lab.bench;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
@@ -14,24 +14,24 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Whether both programs get ready with 10,000 Services within 100m of CPU and 100 MiB, each within limits of its own, time after time. They start at
- * the same time, as after a node's restart.
+ * Checks that both components become ready on every start with 10,000 Services, each limited to 100m and 100Mi. They
+ * start simultaneously, as after a node reboot.
  */
 final class LimitedStarts implements Measurement {
     private static final int SERVICES = 10_000;
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** After that a speaker has written its statuses and Events, or is busy with it. */
-    private static final Duration WATCHED = Duration.ofSeconds(15);
+    /** By then a speaker has written its statuses and Events, or is writing them. */
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(15);
 
     private static final double MIB = 1 << 20;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("not measured within limits: " + reason);
+            throw new IllegalStateException("cannot apply resource limits: " + reason);
         });
         int starts = effort.of(10, 2);
         try (Lab lab = BenchLab.start(NODES, BenchLab.LARGE_POOL, progress)) {
@@ -49,56 +49,56 @@ final class LimitedStarts implements Measurement {
         }
     }
 
-    /** @return how many Services the first node announces */
+    /** Creates the Services, and returns how many of them the first node announces. */
     private static int prepare(Lab lab) {
         ManyServices.create(lab, SERVICES);
         Program controller = lab.startController();
-        var addresses = AddressWatch.await(lab, ManyServices.NAMESPACE, SERVICES, PATIENCE);
+        var addresses = AddressWatch.await(lab, ManyServices.NAMESPACE, SERVICES, TIMEOUT);
         controller.stop();
         return Announced.share(lab.nodes().getFirst(), lab.nodes(), addresses.values());
     }
 
     private static void start(Lab lab, int number, int share, Starts controllers, Starts speakers) {
-        Cgroup ofController = BenchLab.usersLimits(lab, "controller-" + number);
-        Cgroup ofSpeaker = BenchLab.usersLimits(lab, "speaker-" + number);
+        Cgroup controllerLimits = BenchLab.usersLimits(lab, "controller-" + number);
+        Cgroup speakerLimits = BenchLab.usersLimits(lab, "speaker-" + number);
         Node node = lab.nodes().getFirst();
-        Program controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(ofController));
-        Program speaker = lab.startSpeaker(node, List.of(), Map.of(), Optional.of(ofSpeaker));
+        Program controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(controllerLimits));
+        Program speaker = lab.startSpeaker(node, List.of(), Map.of(), Optional.of(speakerLimits));
         long begin = System.nanoTime();
-        Await.every(PACE, PATIENCE, () -> {
-            boolean one = controllers.hasGotReady(controller, begin);
-            boolean other = speakers.hasGotReady(speaker, begin);
+        Await.every(POLL_INTERVAL, TIMEOUT, () -> {
+            boolean one = controllers.pollReady(controller, begin);
+            boolean other = speakers.pollReady(speaker, begin);
             return one && other && Announced.count(speaker) == share;
         });
-        Await.pause(WATCHED);
-        controllers.end(controller, ofController);
-        speakers.end(speaker, ofSpeaker);
+        Await.pause(OBSERVATION_TIME);
+        controllers.end(controller, controllerLimits);
+        speakers.end(speaker, speakerLimits);
     }
 
-    /** Of one program. */
+    /** The statistics of one component over all starts. */
     private static final class Starts {
         private final List<Duration> ready = new ArrayList<>();
-        private boolean thisOne;
+        private boolean becameReady;
         private int ended;
         private long kills;
         private double peak;
 
-        /** Asks it until it says so for the first time since {@link #end}. */
-        boolean hasGotReady(Program program, long begin) {
-            if (!thisOne && program.process().isAlive() && program.isReady()) {
-                thisOne = true;
+        /** Polls readiness until the component is ready for the first time since {@link #end}. */
+        boolean pollReady(Program component, long begin) {
+            if (!becameReady && component.process().isAlive() && component.isReady()) {
+                becameReady = true;
                 ready.add(Duration.ofNanos(System.nanoTime() - begin));
             }
-            return thisOne;
+            return becameReady;
         }
 
-        void end(Program program, Cgroup limits) {
-            thisOne = false;
+        void end(Program component, Cgroup limits) {
+            becameReady = false;
             ended++;
             kills += limits.oomKills();
             peak = Math.max(peak, limits.memoryPeak() / MIB);
-            if (program.process().isAlive()) {
-                program.stop();
+            if (component.process().isAlive()) {
+                component.stop();
             }
         }
 

@@ -2,7 +2,7 @@ package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.process.Cgroup;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
@@ -16,71 +16,71 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Starts of both programs within 100m of CPU and 100 MiB: in a cluster as large as most are at most, with ten times the Services, endpoints and pools, and with
- * ten times the nodes besides. CPU must not grow faster than the cluster.
+ * Starts both components, limited to 100m and 100Mi, in three clusters: a large typical one, one with ten times the
+ * Services, endpoints and pools, and one that also has ten times the nodes. CPU time must grow at most linearly.
  */
 final class Limits implements Measurement {
-    static final ClusterSize USUAL = new ClusterSize(1_000, 10, 100, 100);
-    private static final int TIMES = 10;
+    static final ClusterSize TYPICAL_SIZE = new ClusterSize(1_000, 10, 100, 100);
+    private static final int SCALE_FACTOR = 10;
     private static final String CPU = "CPU time";
-    private static final Set<String> SHOWN = Set.of("ready", "settled", "anonymous", "cgroup peak", "OOM kills");
+    private static final Set<String> COLUMNS = Set.of("ready", "settled", "anonymous", "cgroup peak", "OOM kills");
 
-    /** So long the API server waits for a webhook. */
+    /** The API server's webhook timeout. */
     private static final int WEBHOOK_SECONDS = 10;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    /** After a start and after each pool, of which the controller writes the status. */
-    private static final Duration SETTLED = Duration.ofSeconds(5);
+    /** The pause after startup and after each new pool, during which the controller writes pool statuses. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("not measured within limits: " + reason);
+            throw new IllegalStateException("cannot apply resource limits: " + reason);
         });
         try (Lab lab = BenchLab.startWithoutPools(1, progress)) {
             LoopbackWebhook.withCertificate(lab);
             SizedCluster cluster = new SizedCluster(lab, progress);
-            Map<String, Double> usual = new HashMap<>();
-            ClusterSize many = USUAL.times(TIMES);
-            for (ClusterSize size : List.of(USUAL, many, many.onTimes(TIMES))) {
+            Map<String, Double> typicalCpu = new HashMap<>();
+            ClusterSize many = TYPICAL_SIZE.times(SCALE_FACTOR);
+            for (ClusterSize size : List.of(TYPICAL_SIZE, many, many.onTimes(SCALE_FACTOR))) {
                 cluster.grow(size);
-                // Its CPU at rest is another figure.
+                // QUICK is enough, because the "rest" benchmark measures idle CPU usage.
                 FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), Effort.QUICK, progress);
                 Row controller = runs.controller(size.toString(), true, size.services(), UnaryOperator.identity());
-                rows.accept(compared("controller", controller, usual));
+                rows.accept(compared("controller", controller, typicalCpu));
                 Row speaker = runs.speaker(size.toString(), true, UnaryOperator.identity());
-                rows.accept(compared("speaker", speaker, usual));
-                if (size.equals(USUAL)) {
-                    progress.step("applying one pool more");
-                    rows.accept(onePoolMore(lab, cluster, size, effort));
+                rows.accept(compared("speaker", speaker, typicalCpu));
+                if (size.equals(TYPICAL_SIZE)) {
+                    progress.step("applying one more pool");
+                    rows.accept(measureAdmission(lab, cluster, size, effort));
                 }
             }
         }
     }
 
-    /** What is shown of a row; CPU may be so many times what it was in the usual cluster. */
-    private static Row compared(String program, Row row, Map<String, Double> usual) {
+    /** Selects the columns to show, and limits CPU time to a multiple of that in the typical cluster. */
+    private static Row compared(String component, Row row, Map<String, Double> typicalCpu) {
         List<Measure> measures = new ArrayList<>();
         for (Measure measure : row.measures()) {
             if (measure.name().equals(CPU)) {
-                Double before = usual.putIfAbsent(program, measure.value());
-                measures.add(before == null ? measure : measure.below(TIMES * before));
-            } else if (SHOWN.contains(measure.name())) {
+                Double before = typicalCpu.putIfAbsent(component, measure.value());
+                measures.add(before == null ? measure : measure.below(SCALE_FACTOR * before));
+            } else if (COLUMNS.contains(measure.name())) {
                 measures.add(measure);
             }
         }
         return new Row(row.subject(), measures);
     }
 
-    /** The webhook compares it with all others, and the API server waits ten seconds for it. */
-    private static Row onePoolMore(Lab lab, SizedCluster cluster, ClusterSize size, Effort effort) {
+    /** Measures the admission of a new pool, which the webhook must compare with all other pools within its timeout. */
+    private static Row measureAdmission(Lab lab, SizedCluster cluster, ClusterSize size, Effort effort) {
         Cgroup limits = BenchLab.usersLimits(lab, "webhook-" + size.pools());
         Program controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(limits));
-        controller.awaitReady(PATIENCE);
+        controller.awaitReady(TIMEOUT);
         List<Duration> times = new ArrayList<>();
         for (int i = effort.of(10, 3); i > 0; i--) {
-            Await.pause(SETTLED);
+            Await.pause(SETTLE_TIME);
             times.add(cluster.applyOneMore());
         }
         controller.stop();

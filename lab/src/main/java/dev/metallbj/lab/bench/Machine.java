@@ -3,12 +3,12 @@ package dev.metallbj.lab.bench;
 import java.lang.management.ManagementFactory;
 
 /**
- * Where it was measured, in general terms.
+ * Describes the machine that ran a benchmark, without identifying it.
  *
- * @param cores that the JVM sees
- * @param memoryMiB of the whole machine
- * @param kernel its release
- * @param java the JVM that runs this, which also runs the programs
+ * @param cores the CPUs available to the JVM
+ * @param memoryMiB the total physical memory
+ * @param kernel the kernel's name and version
+ * @param java the JVM, which also runs the components
  */
 record Machine(int cores, long memoryMiB, String kernel, String java) {
     static Machine current() {
@@ -20,13 +20,13 @@ record Machine(int cores, long memoryMiB, String kernel, String java) {
                 System.getProperty("java.vm.name") + " " + Runtime.version());
     }
 
-    /** Its first two numbers; what a builder of kernels appends says nothing to others. */
+    /** Returns the major and minor version, without the vendor's suffix. */
     private static String release(String version) {
         String[] numbers = version.split("\\.");
         return numbers.length < 2 ? version : numbers[0] + "." + numbers[1];
     }
 
-    /** How many threads wanted a core, on average over the last minute. */
+    /** Returns the one-minute load average. */
     static double load() {
         return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     }

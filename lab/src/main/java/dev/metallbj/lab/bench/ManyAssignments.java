@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How long the controller takes to give addresses to Services that are all there when it starts, compared with {@link PlainLoop} in the same lab. The
- * two take turns, as processes with the same JVM flags, both measured from the start of the process.
+ * Measures how long the controller takes to assign IPs to Services that exist when it starts, compared with
+ * {@link PlainLoop}. The two run alternately in the same lab with the same JVM flags, and are timed from process start.
  */
 final class ManyAssignments implements Measurement {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 10_000);
@@ -39,7 +39,7 @@ final class ManyAssignments implements Measurement {
         }
     }
 
-    /** Both programs at one number of Services. */
+    /** Compares both at one number of Services. */
     private record Size(Lab lab, ManyServices services, Progress progress) {
         void measure(int rounds, Consumer<Row> rows) {
             List<AssignmentRace.Result> loops = new ArrayList<>();
@@ -123,7 +123,7 @@ final class ManyAssignments implements Measurement {
         return results.stream().mapToDouble(value).average().orElseThrow();
     }
 
-    /** The JVM flags in the controller's start script. */
+    /** Reads the JVM flags from the controller's start script. */
     private static List<String> controllerFlags() {
         try {
             String script = Files.readString(Program.Kind.CONTROLLER.startScript());
@@ -133,7 +133,7 @@ final class ManyAssignments implements Measurement {
                     .filter(word -> word.startsWith("-X") || word.startsWith("--") || word.startsWith("-Djdk."))
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("the controller's start script", e);
+            throw new UncheckedIOException("cannot read the controller's start script", e);
         }
     }
 }

@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 
 /**
- * Many Services of type LoadBalancer in one namespace, each with labels as charts set them, two ports and one slice with ready endpoints: one on
- * each node, or as many as are asked for. Written by several requests at a time. One thread.
+ * Creates many LoadBalancer Services in one namespace, with concurrent requests. Each has typical Helm labels, two
+ * ports and an EndpointSlice, by default with one ready endpoint per node. Not thread-safe.
  */
 final class ManyServices {
     static final String NAMESPACE = "many";
@@ -34,21 +34,21 @@ final class ManyServices {
         this.namespace = namespace;
     }
 
-    /** The namespace alone. */
+    /** Creates only the namespace. */
     static ManyServices none(Lab lab) {
         return none(lab, NAMESPACE);
     }
 
-    /** As {@link #none(Lab)}, in another namespace. */
+    /** Like {@link #none(Lab)}, in another namespace. */
     static ManyServices none(Lab lab, String namespace) {
         return none(lab, lab.nodes(), lab.nodes().size(), namespace);
     }
 
     /**
-     * As {@link #none(Lab)}, where each Service will have so many endpoints.
+     * Like {@link #none(Lab)}, with a given number of endpoints per Service.
      *
-     * @param nodes on which they are, in turns
-     * @param endpoints up to 100, as many as the endpoint-slice controller puts into one slice
+     * @param nodes the nodes that get the endpoints, round-robin
+     * @param endpoints up to 100, the size of the slices that Kubernetes creates
      */
     static ManyServices none(Lab lab, List<Node> nodes, int endpoints) {
         return none(lab, nodes, endpoints, NAMESPACE);
@@ -59,14 +59,14 @@ final class ManyServices {
         return new ManyServices(lab, nodes, endpoints, namespace);
     }
 
-    /** Makes them; 1,300 take some 5 s on two idle cores. */
+    /** Creates the namespace and the Services. 1,300 take about 5 s on two idle cores. */
     static ManyServices create(Lab lab, int count) {
         ManyServices services = none(lab);
         services.grow(count);
         return services;
     }
 
-    /** Makes more of them, until there are so many. */
+    /** Creates Services until there are {@code wanted}. */
     void grow(int wanted) {
         ParallelWrites.forEach(count, wanted, this::create);
         count = wanted;
@@ -76,7 +76,7 @@ final class ManyServices {
         return count;
     }
 
-    /** Takes the addresses out of all statuses, so that they can be assigned once more. No controller may run. */
+    /** Clears the IPs from all statuses so that they can be assigned again. The controller must be stopped. */
     void clearAddresses() {
         ParallelWrites.forEach(
                 0,

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The rows of a figure as a Markdown table, with columns as wide as their widest cell so that it can be read as it is. */
+/** Formats a benchmark's rows as a Markdown table, with padded columns so that it is readable as plain text. */
 final class MarkdownTable {
-    private static final String NOTHING = "–";
+    private static final String EMPTY_CELL = "–";
 
     private final List<List<String>> lines = new ArrayList<>();
 
-    /** A row need not have every column: the columns are those of all rows together, in the order in which they come up. */
+    /** Uses the columns of all rows in order of first appearance. A row may lack some of them. */
     MarkdownTable(List<Row> rows) {
         Map<String, String> columns = new LinkedHashMap<>();
         rows.forEach(row -> row.measures().forEach(m -> columns.putIfAbsent(m.name(), heading(m))));
@@ -33,7 +33,7 @@ final class MarkdownTable {
                     .filter(measure -> measure.name().equals(column))
                     .findFirst()
                     .map(MarkdownTable::cell)
-                    .orElse(NOTHING));
+                    .orElse(EMPTY_CELL));
         }
         return cells;
     }
@@ -48,7 +48,7 @@ final class MarkdownTable {
                 + number(measure.limit().getAsDouble()) + ")";
     }
 
-    /** Three digits that matter are more than a second run would confirm. */
+    /** Formats a number with about three significant digits, which is more than a second run would reproduce. */
     static String number(double value) {
         double size = Math.abs(value);
         if (size >= 1000) {
@@ -61,7 +61,7 @@ final class MarkdownTable {
         return String.format(Locale.ROOT, format, value);
     }
 
-    /** Lines, with line ends. */
+    /** Returns the table, with a newline after each row. */
     String text() {
         int[] widths = new int[lines.getFirst().size()];
         lines.forEach(line -> {

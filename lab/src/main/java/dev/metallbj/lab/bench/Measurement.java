@@ -2,13 +2,13 @@ package dev.metallbj.lab.bench;
 
 import java.util.function.Consumer;
 
-/** Carries a {@link Figure} out. */
+/** Runs a {@link Figure}. */
 interface Measurement {
     /**
-     * Measures; takes seconds to minutes.
+     * Runs the benchmark, which takes seconds to minutes.
      *
-     * @param rows gets each as soon as it is measured, so that what fails later does not take it along
-     * @throws RuntimeException if it cannot be measured on this machine, or what is measured does not work
+     * @param rows receives each row as soon as it is measured, so that a later failure does not lose it
+     * @throws RuntimeException if the machine cannot run the benchmark, or the product misbehaves
      */
     void measure(Effort effort, Progress progress, Consumer<Row> rows);
 }

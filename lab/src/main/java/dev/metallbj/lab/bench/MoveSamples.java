@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a client sees of planned moves of one kind: nothing should be lost, and two nodes should answer for a moment only. One thread. */
+/**
+ * Collects what a client observes during planned moves. Nothing may be lost, and two nodes may reply only briefly. Not
+ * thread-safe.
+ */
 final class MoveSamples {
     private static final double MEDIAN_LIMIT_MILLIS = 5;
     private static final double LIMIT_MILLIS = 20;
-    /** Limits are "at most", {@link Measure#below} is "less than". */
-    private static final double AT_MOST = 0.001;
+    /** Makes the targets inclusive, because {@link Measure#below} is exclusive. */
+    private static final double EPSILON = 0.001;
 
     private final List<Duration> doubled = new ArrayList<>();
     private int lost;
@@ -24,11 +27,7 @@ final class MoveSamples {
         this.progress = progress;
     }
 
-    /**
-     * Adds what was seen during one move.
-     *
-     * @param begin of the move, by {@link System#nanoTime}
-     */
+    /** Adds one move that began at {@code begin}, a {@link System#nanoTime} value. */
     void add(UdpReport datagrams, AnswerReport questions, long begin) {
         if (datagrams.lost() > 0 || questions.unanswered() > 0) {
             progress.step("lost: " + datagrams + "; " + questions.story(begin));
@@ -41,15 +40,15 @@ final class MoveSamples {
         }
     }
 
-    /** Of all moves together. */
+    /** Summarizes all moves. */
     Row row(String subject) {
         Samples samples = new Samples(doubled);
         return Row.of(
                 subject,
                 Measure.of("lost probes", lost, "").below(1),
                 Measure.of("unanswered ARP", unanswered, "").below(1),
-                Measure.of("overlap, median", samples.median(), "ms").below(MEDIAN_LIMIT_MILLIS + AT_MOST),
-                Measure.of("overlap, longest", samples.max(), "ms").below(LIMIT_MILLIS + AT_MOST),
+                Measure.of("overlap, median", samples.median(), "ms").below(MEDIAN_LIMIT_MILLIS + EPSILON),
+                Measure.of("overlap, longest", samples.max(), "ms").below(LIMIT_MILLIS + EPSILON),
                 Measure.of("largest client-side gap", largestGap.toNanos() / 1e6, "ms"),
                 Measure.of("runs", samples.count(), ""));
     }

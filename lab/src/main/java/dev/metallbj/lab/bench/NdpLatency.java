@@ -3,13 +3,13 @@ package dev.metallbj.lab.bench;
 import dev.metallbj.lab.probe.Questioner;
 import java.util.function.Consumer;
 
-/** How fast a speaker answers neighbour solicitations, and how fast the kernel of the same node answers for its own address. */
+/** Compares a speaker's neighbor solicitation reply latency with that of the kernel on the same node. */
 final class NdpLatency implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        try (OneAddress one = OneAddress.startIpv6(progress);
-                Questioner questioner = Questioner.ndp(one.lab().client())) {
-            InTurns.measure(questioner, one, effort.of(2_000, 500), progress, rows);
+        try (OneAddress cluster = OneAddress.startIpv6(progress);
+                Questioner requester = Questioner.ndp(cluster.lab().client())) {
+            InTurns.measure(requester, cluster, effort.of(2_000, 500), progress, rows);
         }
     }
 }

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A lab with one node whose speaker announces one address, and nothing else at work: for what is measured on the wire. */
+/** An otherwise idle lab with one node that announces one IP, for measurements on the wire. */
 final class OneAddress implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SERVICE =
             "{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {type: LoadBalancer, ipFamilies: [FAMILY], ports: [{port: 80}]}}";
 
@@ -24,12 +24,12 @@ final class OneAddress implements AutoCloseable {
         this.ip = ip;
     }
 
-    /** Starts it with an IPv4 address; returns when it is answered for. */
+    /** Starts the lab with an IPv4 Service, and returns once it is announced. */
     static OneAddress start(Progress progress) {
         return start(BenchLab.SMALL_POOL, "IPv4", progress);
     }
 
-    /** As {@link #start}, with an IPv6 address. */
+    /** Like {@link #start}, with an IPv6 Service. */
     static OneAddress startIpv6(Progress progress) {
         return start(BenchLab.IPV6_POOL, "IPv6", progress);
     }
@@ -43,9 +43,9 @@ final class OneAddress implements AutoCloseable {
             Program speaker = lab.startSpeaker(node);
             lab.apiServer().manifests().applyText(SERVICE, "default", Map.of("FAMILY", family));
             lab.endpoints().setReady("default", "one", List.of(node));
-            speaker.awaitLog(line -> line.event().equals("serviceAnnounced"), PATIENCE);
+            speaker.awaitLog(line -> line.event().equals("serviceAnnounced"), TIMEOUT);
             IpAddress ip = address(lab);
-            // It has done its part; the fewer programs run, the idler the machine.
+            // The controller is no longer needed, and would compete for the CPU.
             controller.stop();
             return new OneAddress(lab, speaker, ip);
         } catch (RuntimeException | Error e) {
@@ -56,7 +56,7 @@ final class OneAddress implements AutoCloseable {
 
     private static IpAddress address(Lab lab) {
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), "default")) {
-            return IpAddress.parse(watch.awaitAddress("one", PATIENCE).ip());
+            return IpAddress.parse(watch.awaitAddress("one", TIMEOUT).ip());
         }
     }
 
@@ -68,12 +68,12 @@ final class OneAddress implements AutoCloseable {
         return speaker;
     }
 
-    /** What is announced. */
+    /** Returns the announced IP. */
     IpAddress ip() {
         return ip;
     }
 
-    /** The node's own address, which its kernel answers for. */
+    /** Returns the node's own IP, for which its kernel replies. */
     IpAddress nodeIp() {
         var addresses = lab.nodes().getFirst().host().addresses();
         return IpAddress.parse(ip.isV4() ? addresses.v4() : addresses.v6());

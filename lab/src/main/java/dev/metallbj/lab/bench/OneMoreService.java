@@ -11,16 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** How long a user waits for the address of a new Service: from the request that creates it to a watch that shows its status. */
+/** Measures the time from the request that creates a Service until a watch delivers its IP. */
 final class OneMoreService implements Measurement {
-    private static final List<Integer> PRESENT = List.of(0, 1_000, 10_000);
+    private static final List<Integer> EXISTING_COUNTS = List.of(0, 1_000, 10_000);
     private static final double MEDIAN_LIMIT_MILLIS = 15;
     private static final double LIMIT_MILLIS = 100;
-    /** Events come after the addresses, those of 9,000 Services for eight seconds and more, and take the API server's time. */
-    private static final Duration AFTER_MANY = Duration.ofSeconds(20);
+    /** Events are written after the IPs. Those of 9,000 Services keep the API server busy for at least 8 s. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(100);
     private static final String NAMESPACE = "default";
 
     @Override
@@ -29,16 +29,16 @@ final class OneMoreService implements Measurement {
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
             progress.step("starting the controller");
             Program controller = lab.startController();
-            controller.awaitReady(PATIENCE);
+            controller.awaitReady(TIMEOUT);
             ManyServices services = ManyServices.none(lab);
             try (AddressWatch watch = new AddressWatch(lab.kubernetes(), NAMESPACE)) {
-                for (int present : PRESENT.subList(0, effort.of(PRESENT.size(), 2))) {
+                for (int present : EXISTING_COUNTS.subList(0, effort.of(EXISTING_COUNTS.size(), 2))) {
                     fill(lab, services, present, progress);
                     String subject = MarkdownTable.number(present) + " existing Services";
                     progress.step(samples + " samples, " + subject);
                     Duration cpu = cpu(controller);
-                    Waits waits = create(lab, watch, samples);
-                    rows.accept(waits.row(subject, cpu(controller).minus(cpu)));
+                    Latencies latencies = create(lab, watch, samples);
+                    rows.accept(latencies.row(subject, cpu(controller).minus(cpu)));
                 }
             }
         }
@@ -50,27 +50,27 @@ final class OneMoreService implements Measurement {
         }
         progress.step("creating Services up to " + present);
         services.grow(present);
-        AddressWatch.await(lab, ManyServices.NAMESPACE, present, PATIENCE);
-        Await.pause(AFTER_MANY);
+        AddressWatch.await(lab, ManyServices.NAMESPACE, present, TIMEOUT);
+        Await.pause(SETTLE_TIME);
     }
 
-    /** One after the other, each gone again before the next comes. */
-    private static Waits create(Lab lab, AddressWatch watch, int samples) {
-        Waits waits = new Waits(new ArrayList<>(), new ArrayList<>());
+    /** Creates Services one at a time, and deletes each before creating the next. */
+    private static Latencies create(Lab lab, AddressWatch watch, int samples) {
+        Latencies latencies = new Latencies(new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < samples; i++) {
             var service = lab.kubernetes().services().inNamespace(NAMESPACE).resource(service("probe-" + i));
             long begin = System.nanoTime();
             service.create();
-            waits.created.add(Duration.ofNanos(System.nanoTime() - begin));
-            long end = watch.awaitAddress("probe-" + i, PATIENCE).nanoTime();
-            waits.assigned.add(Duration.ofNanos(end - begin));
+            latencies.created.add(Duration.ofNanos(System.nanoTime() - begin));
+            long end = watch.awaitAddress("probe-" + i, TIMEOUT).nanoTime();
+            latencies.assigned.add(Duration.ofNanos(end - begin));
             service.delete();
-            if (!watch.awaitCount(0, PATIENCE)) {
-                throw new IllegalStateException("Service probe-" + i + " is still there");
+            if (!watch.awaitCount(0, TIMEOUT)) {
+                throw new IllegalStateException("Service probe-" + i + " still exists");
             }
-            Await.pause(PAUSE);
+            Await.pause(REQUEST_INTERVAL);
         }
-        return waits;
+        return latencies;
     }
 
     private static Duration cpu(Program controller) {
@@ -92,12 +92,12 @@ final class OneMoreService implements Measurement {
     }
 
     /**
-     * For each Service, from the begin of the request that creates it.
+     * The times for each Service, from the start of the create request.
      *
-     * @param created until the API server has answered that request
-     * @param assigned until the watch shows the address
+     * @param created until the API server responds
+     * @param assigned until the watch delivers the IP
      */
-    private record Waits(List<Duration> created, List<Duration> assigned) {
+    private record Latencies(List<Duration> created, List<Duration> assigned) {
         Row row(String subject, Duration cpu) {
             Samples samples = new Samples(assigned);
             return Row.of(

@@ -5,21 +5,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The command line.
+ * The command-line options.
  *
- * @param effort {@code --quick} or not
- * @param only names of {@code --only=NAME,NAME}; empty: all, or with {@code --quick} those that have a {@link Figure#quickTime}
- * @param docs {@code --docs}: the results replace the published ones
+ * @param effort {@link Effort#QUICK} with {@code --quick}
+ * @param only the names in {@code --only=NAME,NAME}; empty selects all benchmarks, or with {@code --quick} those that
+ *     have a {@link Figure#quickTime}
+ * @param docs whether the results replace the published ones
  */
 record Options(Effort effort, List<String> only, boolean docs) {
     static final String USAGE =
             "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, docs/reference/performance.md";
 
     /**
-     * Reads it.
+     * Parses the arguments.
      *
-     * @param names that {@code --only} may have
-     * @throws IllegalArgumentException naming what is wrong, and what would be right
+     * @param names the valid names for {@code --only}
+     * @throws IllegalArgumentException with the invalid argument and the valid ones
      */
     static Options parse(List<String> arguments, List<String> names) {
         Effort effort = Effort.FULL;
@@ -37,7 +38,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
         }
         for (String name : only) {
             if (!names.contains(name)) {
-                throw new IllegalArgumentException("no figure \"" + name + "\"; there are " + names);
+                throw new IllegalArgumentException("unknown benchmark \"" + name + "\"; valid names: " + names);
             }
         }
         return new Options(effort, List.copyOf(only), docs);

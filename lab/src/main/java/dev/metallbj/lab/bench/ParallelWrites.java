@@ -8,23 +8,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 
-/** Writes many numbered objects, several at a time. */
+/** Writes many numbered objects concurrently. */
 final class ParallelWrites {
-    // More does not make an API server on two cores faster.
-    private static final int PARALLEL = 8;
+    // More concurrency does not speed up an API server on two cores.
+    private static final int CONCURRENCY = 8;
 
     private ParallelWrites() {}
 
     /**
-     * Returns when all are written.
+     * Calls {@code write} for each number from {@code from} (inclusive) to {@code to} (exclusive), and waits for all.
      *
-     * @param from the first number
-     * @param to the one after the last
-     * @param write writes the object of a number
-     * @throws IllegalStateException if one could not be written; others may be
+     * @throws IllegalStateException if a write fails; others may have succeeded
      */
     static void forEach(int from, int to, IntConsumer write) {
-        try (ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY)) {
             List<Future<?>> all = new ArrayList<>();
             for (int i = from; i < to; i++) {
                 int index = i;
@@ -37,7 +34,7 @@ final class ParallelWrites {
             throw new IllegalStateException("one of " + (to - from) + " objects could not be written", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while objects were written", e);
+            throw new IllegalStateException("interrupted while writing objects", e);
         }
     }
 }

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
-/** What the parts of the speaker that only compute take for one piece of work, as JMH measures it. No lab. */
+/** Measures single operations of the speaker's pure code with JMH. */
 final class PartsSpeed implements Measurement {
-    /** A benchmark: what its methods do for people, and what its parameter counts. */
+    /** A JMH class, the row names for its methods, and the name of its size parameter. */
     private record Part(Class<?> benchmark, List<Named> methods, String counted) {}
 
     private record Named(String method, String text) {}

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The announcing speaker stands still for 5 s (SIGSTOP) and goes on (SIGCONT). Nobody stands in for it, so another node takes the address over: until
- * it is told to go back, the speaker must not answer for it.
+ * Pauses the announcing speaker for 5 s with SIGSTOP and SIGCONT. Stand-ins are disabled, so another node takes over
+ * the IP. The resumed speaker must not reply for the IP until it is moved back.
  */
 final class PausedSpeaker implements Measurement {
-    private static final Duration STOPPED = Duration.ofSeconds(5);
-    private static final Duration AFTERWARDS = Duration.ofSeconds(4);
+    private static final Duration PAUSE_TIME = Duration.ofSeconds(5);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(4);
     private static final ProbedCluster.Settings SETTINGS =
             ProbedCluster.Settings.NOTHING_ELSE.withSpeakerFlags("--stand-in=0");
 
@@ -31,20 +31,20 @@ final class PausedSpeaker implements Measurement {
         int runs = effort.of(10, 3);
         int foreign = 0;
         int lost = 0;
-        List<Duration> away = new ArrayList<>();
+        List<Duration> takeoverTime = new ArrayList<>();
         try (ProbedCluster cluster = ProbedCluster.start(SETTINGS, progress);
                 UdpProbe udp = cluster.probe()) {
             progress.step(runs + " times");
             for (int i = 0; i < runs; i++) {
                 long begin = System.nanoTime();
                 Stop stop = Stop.of(cluster, progress);
-                foreign += stop.foreignAnswers;
-                away.add(stop.away);
+                foreign += stop.staleReplies;
+                takeoverTime.add(stop.takeoverTime);
                 cluster.awaitAnswers(udp, cluster.owner());
                 lost += udp.settledReport().between(begin, System.nanoTime()).lost();
             }
         }
-        Samples taken = new Samples(away);
+        Samples taken = new Samples(takeoverTime);
         rows.accept(Row.of(
                 "SIGSTOP for 5 s, then SIGCONT",
                 Measure.of("answers for what has moved", foreign, "").below(1),
@@ -54,12 +54,12 @@ final class PausedSpeaker implements Measurement {
     }
 
     /**
-     * One of them.
+     * The result of one pause.
      *
-     * @param foreignAnswers of the stopped speaker after it went on, and before it was told to take the address back
-     * @param away from the stop to the first claim of another node
+     * @param staleReplies the speaker's replies after it resumed and before the IP was moved back
+     * @param takeoverTime the time from SIGSTOP to another node's first gratuitous ARP
      */
-    private record Stop(int foreignAnswers, Duration away) {
+    private record Stop(int staleReplies, Duration takeoverTime) {
         static Stop of(ProbedCluster cluster, Progress progress) {
             Node owner = cluster.owner();
             Program speaker = cluster.speaker(owner);
@@ -70,32 +70,31 @@ final class PausedSpeaker implements Measurement {
                 speaker.pause();
                 long resumed;
                 try {
-                    Await.pause(STOPPED);
-                    // As the controller does it after a while: in the first minutes of a cluster nodes take back what
-                    // they had.
+                    Await.pause(PAUSE_TIME);
+                    // The controller would do this after a delay. Without it, a node in a new cluster reclaims its IPs.
                     cluster.setHome(ProbedCluster.IP, cluster.successor());
                 } finally {
                     resumed = System.nanoTime();
                     speaker.resume();
                 }
-                Await.pause(AFTERWARDS);
+                Await.pause(SETTLE_TIME);
                 List<Frame> frames = wire.frames();
                 long end = System.nanoTime();
                 cluster.bringHome();
                 long taken = takeover(frames, stopped, mac);
                 int foreign = (int) frames.stream()
                         .filter(frame -> frame.nanoTime() >= resumed)
-                        .filter(frame -> isAnswer(frame, mac))
+                        .filter(frame -> isReply(frame, mac))
                         .count();
                 if (foreign > 0) {
-                    progress.step(foreign + " answers for what had moved; since SIGCONT "
+                    progress.step(foreign + " replies for an IP that had moved; since SIGCONT "
                             + probe.report().between(resumed, end).story(resumed));
                 }
                 return new Stop(foreign, Duration.ofNanos(taken - stopped));
             }
         }
 
-        /** The time of the first gratuitous frame for the address by another node than that with this MAC. */
+        /** Returns the time of the first gratuitous ARP for the IP from a MAC other than {@code mac}. */
         private static long takeover(List<Frame> frames, long since, MacAddress mac) {
             return frames.stream()
                     .filter(frame -> frame.nanoTime() >= since)
@@ -106,7 +105,7 @@ final class PausedSpeaker implements Measurement {
                     .orElseThrow(() -> new IllegalStateException("no other node took over"));
         }
 
-        private static boolean isAnswer(Frame frame, MacAddress mac) {
+        private static boolean isReply(Frame frame, MacAddress mac) {
             IpAddress ip = IpAddress.parse(ProbedCluster.IP);
             return frame.arp()
                     .filter(arp -> arp.operation() == ArpView.REPLY

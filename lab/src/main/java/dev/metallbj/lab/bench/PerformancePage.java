@@ -18,26 +18,26 @@ import java.util.stream.Collectors;
  * measured values without the project's internal targets.
  */
 final class PerformancePage {
-    private static final Pattern PLACE =
+    private static final Pattern TABLE_MARKER =
             Pattern.compile("(?s)(<!-- bench ([a-z-]+)((?: \\| [^|>\\n]+)*) -->\n).*?(<!-- end -->)");
 
     private PerformancePage() {}
 
     /**
-     * The page with the figures as they are now.
+     * Returns the page with regenerated tables.
      *
-     * @throws IllegalArgumentException naming a figure or column that the page asks for and nobody measured
+     * @throws IllegalArgumentException if the page refers to a benchmark or column without results
      */
-    static String update(String page, List<PublishedFigure> figures) {
+    static String update(String page, List<PublishedFigure> benchmarks) {
         Map<String, PublishedFigure> byName =
-                figures.stream().collect(Collectors.toMap(PublishedFigure::name, Function.identity()));
-        return PLACE.matcher(page).replaceAll(place -> {
-            PublishedFigure figure = byName.get(place.group(2));
-            if (figure == null) {
+                benchmarks.stream().collect(Collectors.toMap(PublishedFigure::name, Function.identity()));
+        return TABLE_MARKER.matcher(page).replaceAll(place -> {
+            PublishedFigure benchmark = byName.get(place.group(2));
+            if (benchmark == null) {
                 throw new IllegalArgumentException(
-                        "the page has a place for the figure \"" + place.group(2) + "\"; there are " + byName.keySet());
+                        "the page refers to the unknown benchmark \"" + place.group(2) + "\"; valid names: " + byName.keySet());
             }
-            return Matcher.quoteReplacement(place.group(1) + table(figure, columns(place.group(3))) + place.group(4));
+            return Matcher.quoteReplacement(place.group(1) + table(benchmark, columns(place.group(3))) + place.group(4));
         });
     }
 
@@ -45,14 +45,14 @@ final class PerformancePage {
         return Pattern.compile(" \\| ").splitAsStream(list).skip(1).toList();
     }
 
-    private static String table(PublishedFigure figure, List<String> columns) {
-        List<Row> rows = columns.isEmpty() ? figure.rows() : chosen(figure, columns);
+    private static String table(PublishedFigure benchmark, List<String> columns) {
+        List<Row> rows = columns.isEmpty() ? benchmark.rows() : chosen(benchmark, columns);
         List<Row> values = rows.stream().map(PerformancePage::withoutTargets).toList();
         String table = new MarkdownTable(values).text();
-        LocalDate date = LocalDate.ofInstant(figure.begin(), ZoneOffset.UTC);
-        String samples = figure.effort() == Effort.QUICK ? " with few samples" : "";
-        return "\n" + table + "\nMeasured on " + date + samples + ": " + figure.machine() + ", load average "
-                + MarkdownTable.number(figure.load()) + ".\n";
+        LocalDate date = LocalDate.ofInstant(benchmark.begin(), ZoneOffset.UTC);
+        String samples = benchmark.effort() == Effort.QUICK ? " with few samples" : "";
+        return "\n" + table + "\nMeasured on " + date + samples + ": " + benchmark.machine() + ", load average "
+                + MarkdownTable.number(benchmark.load()) + ".\n";
     }
 
     private static Row withoutTargets(Row row) {
@@ -62,19 +62,19 @@ final class PerformancePage {
         return new Row(row.subject(), values);
     }
 
-    /** Rows that have none of the columns are left out. */
-    private static List<Row> chosen(PublishedFigure figure, List<String> columns) {
-        Set<String> measured = figure.rows().stream()
+    /** Selects the columns, and omits rows that have none of them. */
+    private static List<Row> chosen(PublishedFigure benchmark, List<String> columns) {
+        Set<String> measured = benchmark.rows().stream()
                 .flatMap(row -> row.measures().stream())
                 .map(Measure::name)
                 .collect(Collectors.toSet());
         for (String column : columns) {
             if (!measured.contains(column)) {
-                throw new IllegalArgumentException("the page asks for the column \"" + column + "\" of the figure \""
-                        + figure.name() + "\"; there are " + measured);
+                throw new IllegalArgumentException("the page refers to the unknown column \"" + column + "\" of the benchmark \""
+                        + benchmark.name() + "\"; valid names: " + measured);
             }
         }
-        return figure.rows().stream()
+        return benchmark.rows().stream()
                 .map(row -> new Row(
                         row.subject(),
                         row.measures().stream()

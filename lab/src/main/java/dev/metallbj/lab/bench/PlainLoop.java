@@ -19,10 +19,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * What a controller has to beat: a program that lists the Services and gives each the next address, without deciding anything, watching anything or
- * looking back. It uses the same client with the same settings, and writes the same status patch and one Event each, eight requests at a time.
+ * The baseline for the controller: lists the Services and gives each the next IP, without any decisions or watches. It
+ * uses the same client and settings, and writes the same status patch and Event, eight requests at a time.
  *
- * <p>Arguments: the namespace, and the first address. It stays when it is done, so that its CPU time can be read, and ends by a signal.
+ * <p>The arguments are the namespace and the first IP. The process keeps running until it gets a signal, so that its
+ * CPU time can be read.
  */
 final class PlainLoop {
     private static final int IN_FLIGHT = 8;
@@ -36,7 +37,6 @@ final class PlainLoop {
         this.namespace = namespace;
     }
 
-    /** Runs it; see the class. */
     public static void main(String[] args) throws StartupException, InterruptedException {
         new PlainLoop(Clients.connect("plain-loop"), args[0]).run(IpAddress.parse(args[1]));
         System.out.println("done");

@@ -9,21 +9,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a client notices when an address leaves a node that lives, for every reason there is, and when it is told to come back. */
+/**
+ * Measures what a client observes when an IP moves off a healthy node, for each possible cause, and when it moves back.
+ */
 final class PlannedMoves implements Measurement {
-    private static final String EXCLUDE = "node.kubernetes.io/exclude-from-external-load-balancers";
+    private static final String EXCLUDE_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
     private static final int MILLI_CPU = 100;
-    /** Finer than what is to be seen: two nodes answer for some milliseconds. */
+    /** Short enough to resolve an overlap of a few milliseconds between two nodes. */
     private static final Duration ARP_INTERVAL = Duration.ofMillis(2);
-    /** For whatever a move still causes afterwards. */
-    private static final Duration AFTERWARDS = Duration.ofMillis(1_200);
+    /** Covers the delayed effects of a move. */
+    private static final Duration SETTLE_TIME = Duration.ofMillis(1_200);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (ProbedCluster cluster = ProbedCluster.start(ProbedCluster.Settings.NOTHING_ELSE, progress)) {
             Session session = new Session(cluster, effort.of(10, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("exclude label", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
+            session.moves("exclude label", () -> owner.label(EXCLUDE_LABEL, "true"), () -> owner.unlabel(EXCLUDE_LABEL));
             session.moves("cordon", () -> owner.setUnschedulable(true), () -> owner.setUnschedulable(false));
             session.moves("SIGTERM", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
             setTrafficPolicy(cluster, "Local");
@@ -36,15 +38,15 @@ final class PlannedMoves implements Measurement {
             setTrafficPolicy(cluster, "Cluster");
             session.drain(owner);
         }
-        withinLimits(effort, progress, rows);
+        measureWithLimits(effort, progress, rows);
     }
 
-    /** As in a rolling update with the limits that many users set: both who hands over and who takes over stand still for most of the time. */
-    private static void withinLimits(Effort effort, Progress progress, Consumer<Row> rows) {
+    /** Repeats the moves with the common 100m CPU limit, under which both speakers are throttled most of the time. */
+    private static void measureWithLimits(Effort effort, Progress progress, Consumer<Row> rows) {
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
             Session session = new Session(cluster, effort.of(6, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("exclude label, 100m", () -> owner.label(EXCLUDE, "true"), () -> owner.unlabel(EXCLUDE));
+            session.moves("exclude label, 100m", () -> owner.label(EXCLUDE_LABEL, "true"), () -> owner.unlabel(EXCLUDE_LABEL));
             session.moves(
                     "SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
         }
@@ -67,46 +69,42 @@ final class PlannedMoves implements Measurement {
                         .build());
     }
 
-    /** Moves of one cluster, each kind with probes of its own. */
+    /** Runs the scenarios on one cluster, each with its own probes. */
     private record Session(ProbedCluster cluster, int runs, Progress progress, Consumer<Row> rows) {
-        /**
-         * Measures both ways.
-         *
-         * @param undo takes the reason away
-         */
+        /** Measures the move that {@code away} causes, and the move back after {@code undo}. */
         void moves(String cause, Runnable away, Runnable undo) {
-            progress.step(cause + ", " + runs + " times there and back");
+            progress.step(cause + ", " + runs + " round trips");
             MoveSamples leaving = new MoveSamples(progress);
             MoveSamples returning = new MoveSamples(progress);
             try (UdpProbe udp = cluster.probe();
                     AnswerProbe arp = arpProbe()) {
                 for (int i = 0; i < runs; i++) {
                     watch(udp, arp, leaving, () -> moveTo(udp, cluster.successor(), away));
-                    // As the controller does it after a while.
+                    // The controller would do this after a delay.
                     cluster.setHome(ProbedCluster.IP, cluster.successor());
                     watch(udp, arp, returning, () -> {
                         undo.run();
                         cluster.awaitMembers();
-                        Await.pause(AFTERWARDS);
+                        Await.pause(SETTLE_TIME);
                         moveTo(udp, cluster.owner(), () -> cluster.setHome(ProbedCluster.IP, cluster.owner()));
                     });
                 }
             }
-            sayWhy();
+            printDroppedRequests();
             rows.accept(leaving.row(cause));
             rows.accept(returning.row(cause + ", reverted"));
         }
 
-        /** Cordoned, and then switched off for a while: the client must notice neither. */
+        /** Cordons the node, and then unplugs it for a while. The client must notice neither. */
         void drain(Node owner) {
-            progress.step("drained, then switched off, " + runs + " times");
+            progress.step("cordon, then cable pulled, " + runs + " times");
             MoveSamples samples = new MoveSamples(progress);
             try (UdpProbe udp = cluster.probe();
                     AnswerProbe arp = arpProbe()) {
                 for (int i = 0; i < runs; i++) {
                     watch(udp, arp, samples, () -> {
                         moveTo(udp, cluster.successor(), () -> owner.setUnschedulable(true));
-                        Await.pause(AFTERWARDS);
+                        Await.pause(SETTLE_TIME);
                         owner.host().unplug();
                     });
                     owner.host().plugIn();
@@ -116,15 +114,15 @@ final class PlannedMoves implements Measurement {
                     cluster.awaitAnswers(udp, owner);
                 }
             }
-            sayWhy();
+            printDroppedRequests();
             rows.accept(samples.row("cordon, then cable pulled"));
         }
 
-        /** On a machine that is busy with other things, requests may stay unanswered on purpose. */
-        private void sayWhy() {
-            progress.step("requests so far that speakers left unanswered: " + cluster.unansweredFor("fenced")
-                    + " because they had stood still, " + cluster.unansweredFor("shed")
-                    + " because they were short of CPU");
+        /** Prints the requests that speakers dropped deliberately, which happens on a busy machine. */
+        private void printDroppedRequests() {
+            progress.step("requests dropped by speakers so far: " + cluster.unansweredFor("fenced")
+                    + " after a pause, " + cluster.unansweredFor("shed")
+                    + " by load shedding");
         }
 
         private AnswerProbe arpProbe() {
@@ -139,7 +137,7 @@ final class PlannedMoves implements Measurement {
         private static void watch(UdpProbe udp, AnswerProbe arp, MoveSamples samples, Runnable move) {
             long begin = System.nanoTime();
             move.run();
-            Await.pause(AFTERWARDS);
+            Await.pause(SETTLE_TIME);
             long end = System.nanoTime();
             samples.add(udp.settledReport().between(begin, end), arp.report().between(begin, end), begin);
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
-/** How long the controller decides about 10,000 Services at once, as JMH measures it; what it writes afterwards is not part of it. No lab. */
+/** Measures with JMH how long the controller takes to plan 10,000 Services, excluding the API writes. */
 final class PlanningSpeed implements Measurement {
     private static final String PARAMETER = "kind";
 

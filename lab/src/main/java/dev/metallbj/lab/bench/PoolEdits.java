@@ -6,14 +6,14 @@ import dev.metallbj.lab.Lab;
 import java.util.function.Consumer;
 
 /**
- * What an edit of a pool leads to, with 10,000 Services: those that have to move do so soon, an edit that moves none writes nothing, and one that
- * helps no waiting Service writes next to nothing.
+ * Measures the effect of pool edits with 10,000 Services. Services that must move do so quickly, an edit that moves
+ * none causes no writes, and an edit that helps no pending Service causes almost none.
  */
 final class PoolEdits implements Measurement {
     private static final double LIMIT_SECONDS = 5;
-    private static final double WRITES_EACH = 1.05;
-    /** What thousands of Services are told may be put in newer words, but a few at a time. */
-    private static final double FEW = 150;
+    private static final double WRITES_PER_SERVICE = 1.05;
+    /** The controller may update the messages of pending Services, but only a few at a time. */
+    private static final double MAX_MESSAGE_UPDATES = 150;
 
     private static final String LARGE = "198.19.128.0/17";
     private static final String ONE = "203.0.113.1/32";
@@ -31,9 +31,9 @@ final class PoolEdits implements Measurement {
                 progress.step("starting the controller");
                 lab.startController();
                 edits.settle(() -> edits.count() == services);
-                progress.step("edits while all have addresses");
+                progress.step("editing while all Services have IPs");
                 served(edits, services, rows);
-                progress.step("edits while none is left");
+                progress.step("editing while the pool is exhausted");
                 waiting(edits, services, rows);
             }
         }
@@ -47,7 +47,7 @@ final class PoolEdits implements Measurement {
         rows.accept(Row.of(
                 subject(services, "another range: " + MarkdownTable.number(moving) + " move"),
                 Measure.of("last status", moved.seconds(), "s").below(LIMIT_SECONDS),
-                writes(moved).below(moving * WRITES_EACH),
+                writes(moved).below(moving * WRITES_PER_SERVICE),
                 events(moved)));
         rows.accept(none(services, "a range more: none moves", edits.edit("bench", true, addresses + ", " + MORE)));
         rows.accept(none(services, "no automatic assignment: none moves", edits.edit("bench", false, addresses)));
@@ -75,15 +75,15 @@ final class PoolEdits implements Measurement {
     private static Row few(int services, String what, WatchedEdits.Outcome outcome) {
         return Row.of(
                 subject(services, what),
-                writes(outcome).below(FEW),
-                events(outcome).below(FEW));
+                writes(outcome).below(MAX_MESSAGE_UPDATES),
+                events(outcome).below(MAX_MESSAGE_UPDATES));
     }
 
     private static Row all(int services, String what, WatchedEdits.Outcome outcome) {
         return Row.of(
                 subject(services, what),
                 Measure.of("last status", outcome.seconds(), "s"),
-                writes(outcome).below(services * WRITES_EACH),
+                writes(outcome).below(services * WRITES_PER_SERVICE),
                 events(outcome));
     }
 
@@ -99,7 +99,7 @@ final class PoolEdits implements Measurement {
         return Measure.of("Events", (double) outcome.events(), "");
     }
 
-    /** So many addresses from this one on. */
+    /** Returns the range of {@code count} addresses that starts at {@code first}. */
     private static IpRange block(String first, int count) {
         IpAddress last = IpAddress.parse(first);
         for (int i = 1; i < count; i++) {

@@ -21,22 +21,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Three nodes whose speakers gossip, and one UDP Service that a client uses, beside others: for what is measured while nodes come and go. No
- * controller runs once all Services have their addresses. One thread.
+ * A three-node cluster with gossip and a UDP Service for a client to probe, for benchmarks in which nodes fail or
+ * leave. The controller is stopped once all Services have IPs. Not thread-safe.
  */
 final class ProbedCluster implements AutoCloseable {
     static final String SERVICE = "echo";
     static final String IP = "192.0.2.10";
     static final int PORT = 7;
 
-    /** Whether what should come back after a fault does so; no figure is about this. */
+    /** The timeout for recovery after a fault. It is not a benchmark target. */
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int NODES = 3;
-    private static final Duration LOADED_PATIENCE = Duration.ofMinutes(5);
-    private static final Duration PACE = Duration.ofMillis(250);
-    private static final int IN_A_ROW = 40;
-    private static final int SETTLED = 200;
+    private static final Duration THROTTLED_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final int CONSECUTIVE_RESPONSES = 40;
+    private static final int STABLE_RESPONSES = 200;
     private static final String MANIFEST = """
             apiVersion: v1
             kind: Service
@@ -48,16 +48,16 @@ final class ProbedCluster implements AutoCloseable {
     private final Settings settings;
     private final Map<Node, Program> speakers = new LinkedHashMap<>();
     private final Map<Node, Optional<Cgroup>> limits = new LinkedHashMap<>();
-    /** The other Services, by their addresses. */
+    /** The names of the other Services, by IP. */
     private final Map<String, String> others = new LinkedHashMap<>();
 
     /**
-     * What else there is.
+     * The cluster's load and speaker settings.
      *
-     * @param others further Services, which nobody serves
-     * @param milliCpu each speaker's CPU quota, in thousandths; 0 for none
-     * @param speakerOptions JAVA_OPTS of the speakers
-     * @param speakerFlags their command line
+     * @param others the number of additional Services, whose traffic is not served
+     * @param milliCpu each speaker's CPU limit in millicores, or 0 for none
+     * @param speakerOptions the speakers' JAVA_OPTS
+     * @param speakerFlags the speakers' command-line flags
      */
     record Settings(int others, int milliCpu, String speakerOptions, List<String> speakerFlags) {
         static final Settings NOTHING_ELSE = new Settings(0, 0);
@@ -80,7 +80,7 @@ final class ProbedCluster implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** Starts it; returns when every Service is announced by its elected node. */
+    /** Starts the cluster, and returns once every Service is announced by its elected node. */
     static ProbedCluster start(Settings settings, Progress progress) {
         Lab lab = BenchLab.startProbed(NODES, progress);
         try {
@@ -123,9 +123,9 @@ final class ProbedCluster implements AutoCloseable {
             limits.put(node, limit(node));
             startSpeaker(node);
         }
-        speakers().forEach(speaker -> speaker.awaitReady(LOADED_PATIENCE));
-        Announced.await(1 + settings.others, LOADED_PATIENCE, speakers());
-        awaitMembers(NODES, settings.milliCpu > 0 ? LOADED_PATIENCE : PATIENCE);
+        speakers().forEach(speaker -> speaker.awaitReady(THROTTLED_TIMEOUT));
+        Announced.await(1 + settings.others, THROTTLED_TIMEOUT, speakers());
+        awaitMembers(NODES, settings.milliCpu > 0 ? THROTTLED_TIMEOUT : PATIENCE);
     }
 
     private Optional<Cgroup> limit(Node node) {
@@ -134,7 +134,7 @@ final class ProbedCluster implements AutoCloseable {
                 : Optional.of(Cgroup.create(lab.run(), node.speakerPod(), settings.milliCpu, 100L << 20));
     }
 
-    /** Starts the speaker of a node once more, after it has ended; returns at once. */
+    /** Starts a node's speaker without waiting. Its previous speaker must have exited. */
     void startSpeaker(Node node) {
         speakers.put(
                 node,
@@ -145,17 +145,20 @@ final class ProbedCluster implements AutoCloseable {
                         requireNonNull(limits.get(node))));
     }
 
-    /** As {@link #startSpeaker}, and waits as a rolling update does. {@link #awaitMembers} would scrape all speakers meanwhile, at the cost of their quotas. */
+    /**
+     * Like {@link #startSpeaker}, and waits for readiness like a rolling update. {@link #awaitMembers} would scrape all
+     * speakers, which consumes their CPU quota.
+     */
     void startSpeakerUntilReady(Node node) {
         startSpeaker(node);
         speaker(node).awaitReady(PATIENCE);
     }
 
     /**
-     * Changes every speaker's CPU quota, at once.
+     * Changes every speaker's CPU limit immediately.
      *
-     * @param milliCpu in thousandths, at least 10
-     * @throws IllegalStateException if they were started without one
+     * @param milliCpu in millicores, at least 10
+     * @throws IllegalStateException if the speakers were started without a limit
      */
     void limitCpu(int milliCpu) {
         for (Optional<Cgroup> limit : limits.values()) {
@@ -164,27 +167,27 @@ final class ProbedCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until every speaker counts all others alive. */
+    /** Waits until every speaker sees all members alive. */
     void awaitMembers() {
         awaitMembers(NODES, PATIENCE);
     }
 
     /**
-     * Waits until every speaker counts so many members alive.
+     * Waits until every speaker sees {@code wanted} members alive.
      *
-     * @throws IllegalStateException if that takes longer than {@code limit}
+     * @throws IllegalStateException on timeout
      */
     void awaitMembers(int wanted, Duration limit) {
         Await.require(
-                PACE,
+                POLL_INTERVAL,
                 limit,
                 () -> speakers.values().stream().allMatch(speaker -> alive(speaker) == wanted),
-                () -> "the speakers count "
+                () -> "the speakers see "
                         + speakers.values().stream().map(ProbedCluster::alive).toList() + " members alive, not "
                         + wanted);
     }
 
-    /** How many members a speaker counts alive; 0 if it does not answer. */
+    /** Returns the number of members that a speaker sees alive, or 0 if it is unreachable. */
     static int alive(Program speaker) {
         return speaker.members("alive");
     }
@@ -201,39 +204,39 @@ final class ProbedCluster implements AutoCloseable {
         return List.copyOf(speakers.values());
     }
 
-    /** The addresses of the other Services. */
+    /** Returns the IPs of the additional Services. */
     List<String> otherAddresses() {
         return List.copyOf(others.keySet());
     }
 
-    /** Of all Services. */
+    /** Returns the IPs of all Services. */
     List<String> addresses() {
         List<String> all = new ArrayList<>(others.keySet());
         all.add(IP);
         return all;
     }
 
-    /** Those for which this node is the first of the election. */
+    /** Returns the IPs for which this node wins the election. */
     List<String> addressesOf(Node node) {
         return addresses().stream().filter(ip -> ownerOf(ip).equals(node)).toList();
     }
 
-    /** The first node of the election for an address, where every node is a candidate. */
+    /** Returns the node that wins the election for an IP when all nodes are candidates. */
     Node ownerOf(String ip) {
         return order(ip).getFirst();
     }
 
-    /** The node that announces the Service when all is well. */
+    /** Returns the node that announces the probed Service in a healthy cluster. */
     Node owner() {
         return ownerOf(IP);
     }
 
-    /** The node that takes over from it. */
+    /** Returns the node that takes over from {@link #owner}. */
     Node successor() {
         return successorFor(IP);
     }
 
-    /** The second node of the election for an address, where every node is a candidate. */
+    /** Returns the second-ranked node for an IP when all nodes are candidates. */
     Node successorFor(String ip) {
         return order(ip).get(1);
     }
@@ -245,7 +248,7 @@ final class ProbedCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Has an address move to a node, which has to be there already; returns at once. */
+    /** Sets the home node of an IP, without waiting for the move. The node must already be a member. */
     void setHome(String ip, Node node) {
         if (ip.equals(IP)) {
             ServiceHome.set(lab.kubernetes(), BenchLab.PROBED, SERVICE, node);
@@ -254,16 +257,16 @@ final class ProbedCluster implements AutoCloseable {
         }
     }
 
-    /** Has the address return to its owner, if it has moved and does not come back by itself. */
+    /** Moves the probed IP back to {@link #owner} if another node announces it, and waits for the move. */
     void bringHome() {
         MacAddress mac = MacAddress.parse(owner().host().addresses().mac());
         if (!answers().equals(List.of(mac))) {
             setHome(IP, owner());
             Await.require(
-                    PACE,
+                    POLL_INTERVAL,
                     PATIENCE,
                     () -> answers().equals(List.of(mac)),
-                    () -> IP + " is answered by " + answers() + ", not by " + owner());
+                    () -> IP + " resolves to " + answers() + ", not to " + owner());
         }
     }
 
@@ -271,7 +274,7 @@ final class ProbedCluster implements AutoCloseable {
         return lab.client().arp(IP).stream().map(ArpAnswer::mac).toList();
     }
 
-    /** Begins to use the Service from the client, every 5 ms. */
+    /** Starts probing the Service from the client every 5 ms. */
     UdpProbe probe() {
         UdpProbe probe = UdpProbe.start(lab.client(), IP, PORT);
         awaitAnswers(probe, owner());
@@ -279,31 +282,31 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until a node answers one probe after the other.
+     * Waits until a node responds to consecutive probes.
      *
-     * @throws IllegalStateException if that takes longer than a minute
+     * @throws IllegalStateException after a minute
      */
     void awaitAnswers(UdpProbe probe, Node node) {
-        awaitAnswers(probe, List.of(node), IN_A_ROW);
+        awaitAnswers(probe, List.of(node), CONSECUTIVE_RESPONSES);
     }
 
-    /** As {@link #awaitAnswers(UdpProbe, Node)}, from any other node than this one; returns it. */
+    /** Like {@link #awaitAnswers(UdpProbe, Node)}, for any other node. Returns the node that responds. */
     Node awaitAnswersFromOther(UdpProbe probe, Node node) {
         List<Node> rest = new ArrayList<>(lab.nodes());
         rest.remove(node);
-        return awaitAnswers(probe, rest, IN_A_ROW);
+        return awaitAnswers(probe, rest, CONSECUTIVE_RESPONSES);
     }
 
-    /** The node that announces the Service: it has just answered for a second. An address may move when a node has come back. */
+    /** Returns the node that has served the Service for the last second. The IP may move after a node rejoins. */
     Node announcer(UdpProbe probe) {
-        return awaitAnswers(probe, lab.nodes(), SETTLED);
+        return awaitAnswers(probe, lab.nodes(), STABLE_RESPONSES);
     }
 
     private Node awaitAnswers(UdpProbe probe, List<Node> nodes, int inARow) {
         long begin = System.nanoTime();
         while (System.nanoTime() - begin < PATIENCE.toNanos()) {
             for (Node node : nodes) {
-                if (probe.awaitAnswers(node.name(), begin, inARow, PACE)) {
+                if (probe.awaitAnswers(node.name(), begin, inARow, POLL_INTERVAL)) {
                     return node;
                 }
             }
@@ -312,13 +315,13 @@ final class ProbedCluster implements AutoCloseable {
         speakers.values()
                 .forEach(speaker -> logs.add(speaker + ":\n" + speaker.process().logTail(8)));
         throw new IllegalStateException(
-                IP + " is not answered by " + nodes + ": " + probe.report().owners() + "\n" + String.join("\n", logs));
+                IP + " is not served by " + nodes + ": " + probe.report().owners() + "\n" + String.join("\n", logs));
     }
 
     /**
-     * How many requests the speakers that run now did not answer though they announce the address.
+     * Counts the requests for announced IPs that the running speakers dropped.
      *
-     * @param reason as {@code fenced} (stood still) or {@code shed} (short of CPU)
+     * @param reason such as {@code fenced} (after a pause) or {@code shed} (CPU shortage)
      */
     int unansweredFor(String reason) {
         String series = "metallb_layer2_frames_dropped{reason=\"" + reason + "\"}";
@@ -328,7 +331,7 @@ final class ProbedCluster implements AutoCloseable {
                 .sum();
     }
 
-    /** How many lines all speakers have logged with this event. */
+    /** Counts the log lines of all speakers with this event. */
     int logged(String event) {
         return (int) speakers.values().stream()
                 .flatMap(speaker -> speaker.log().stream())

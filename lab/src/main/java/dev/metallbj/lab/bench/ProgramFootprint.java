@@ -2,7 +2,7 @@ package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,90 +12,89 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
-/** Follows one program from its start until it has done all there is to do, and then at rest. One thread. */
+/** Measures one component from its start until it has settled, and then while it is idle. Not thread-safe. */
 final class ProgramFootprint {
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
-    private static final Duration PACE = Duration.ofMillis(100);
-    /** Each question costs the program some milliseconds of CPU, of which it has a hundred a second; the kubelet asks less often. */
-    private static final Duration PACE_WITHIN_LIMITS = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /**
+     * Each probe costs a few of the 100 ms of CPU time that the component has per second. The kubelet probes less
+     * often.
+     */
+    private static final Duration THROTTLED_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final double MIB = 1 << 20;
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Program program;
+    private final Program component;
     private final Optional<Cgroup> limits;
-    private final Calm calm;
+    private final Calm periods;
     private final long begin = System.nanoTime();
 
     /**
-     * After it has settled.
+     * How long to observe a component after it has settled.
      *
-     * @param before how long it may still be busy: gratuitous ARP, events; more than 5 s, at which freed native memory is given back
-     * @param measured for how long its CPU at rest is watched then
+     * @param before the time left for gratuitous ARP and Events; more than 5 s, the interval of native memory trimming
+     * @param measured the period over which idle CPU usage is then measured
      */
     record Calm(Duration before, Duration measured) {}
 
-    /**
-     * @param program just started
-     * @param limits that it was started in
-     * @param calm how long to watch it afterwards
-     */
-    ProgramFootprint(Program program, Optional<Cgroup> limits, Calm calm) {
-        this.program = program;
+    /** Starts timing a component that has just been started in the cgroup {@code limits}. */
+    ProgramFootprint(Program component, Optional<Cgroup> limits, Calm periods) {
+        this.component = component;
         this.limits = limits;
-        this.calm = calm;
+        this.periods = periods;
     }
 
     /**
-     * Measures it.
+     * Takes all measurements.
      *
-     * @param settled whether it has done everything; must not ask the program
-     * @param first when it gave or announced the first address after a time, both by {@link System#nanoTime}; empty = there was none
-     * @throws IllegalStateException if it ends, or is not ready or settled within 8 minutes
+     * @param settled whether the component has finished its work; must not query the component
+     * @param first returns when the first IP was assigned or announced after a given time, by {@link System#nanoTime}
+     * @throws IllegalStateException if the component exits, or is not ready or settled within 8 minutes
      */
     List<Measure> measure(BooleanSupplier settled, LongFunction<OptionalLong> first) {
         List<Measure> measures = new ArrayList<>();
-        await("is not ready", program::isReady);
+        await("is not ready", component::isReady);
         measures.add(Measure.of("ready", seconds(), "s"));
         await("has not settled", settled);
         double settledAfter = seconds();
         double cpu = cpuSeconds();
-        first.apply(begin).ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS, "s")));
+        first.apply(begin).ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS_PER_SECOND, "s")));
         measures.add(Measure.of("settled", settledAfter, "s"));
         measures.add(Measure.of("CPU time", cpu, "s"));
-        Await.pause(calm.before);
+        Await.pause(periods.before);
         measures.addAll(memory());
         measures.add(Measure.of("CPU at rest", idlePerMinute(), "s/min"));
         limits.ifPresent(cgroup -> measures.addAll(limited(cgroup)));
         return measures;
     }
 
-    private void await(String complaint, BooleanSupplier condition) {
-        Duration pace = limits.isPresent() ? PACE_WITHIN_LIMITS : PACE;
-        boolean holds = Await.every(pace, PATIENCE, () -> !alive() || condition.getAsBoolean());
+    private void await(String failure, BooleanSupplier condition) {
+        Duration pace = limits.isPresent() ? THROTTLED_POLL_INTERVAL : POLL_INTERVAL;
+        boolean holds = Await.every(pace, TIMEOUT, () -> !alive() || condition.getAsBoolean());
         if (!holds || !alive()) {
             String kills =
                     limits.map(cgroup -> ", OOM kills: " + cgroup.oomKills()).orElse("");
-            throw new IllegalStateException(program + " " + complaint + " after " + seconds() + " s, exit code "
-                    + program.process().exitCode() + kills + "; its log ends with:\n"
-                    + program.process().logTail(20));
+            throw new IllegalStateException(component + " " + failure + " after " + seconds() + " s, exit code "
+                    + component.process().exitCode() + kills + "; its log ends with:\n"
+                    + component.process().logTail(20));
         }
     }
 
     private boolean alive() {
-        return program.process().isAlive();
+        return component.process().isAlive();
     }
 
     private long pid() {
-        return program.process().pid();
+        return component.process().pid();
     }
 
     private double seconds() {
-        return (System.nanoTime() - begin) / NANOS;
+        return (System.nanoTime() - begin) / NANOS_PER_SECOND;
     }
 
     private double cpuSeconds() {
-        return ProcessUsage.cpu(pid()).toNanos() / NANOS;
+        return ProcessUsage.cpu(pid()).toNanos() / NANOS_PER_SECOND;
     }
 
     private List<Measure> memory() {
@@ -109,8 +108,8 @@ final class ProgramFootprint {
 
     private double idlePerMinute() {
         double before = cpuSeconds();
-        Await.pause(calm.measured);
-        return (cpuSeconds() - before) * 60 / calm.measured.toSeconds();
+        Await.pause(periods.measured);
+        return (cpuSeconds() - before) * 60 / periods.measured.toSeconds();
     }
 
     private static List<Measure> limited(Cgroup cgroup) {

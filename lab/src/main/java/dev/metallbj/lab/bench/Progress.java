@@ -3,7 +3,7 @@ package dev.metallbj.lab.bench;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Says what is done, with the time since the start. */
+/** Prints progress messages with the elapsed time. */
 final class Progress {
     private final PrintStream out;
     private final long begin = System.nanoTime();
@@ -12,7 +12,6 @@ final class Progress {
         this.out = out;
     }
 
-    /** A step begins. */
     void step(String what) {
         out.printf(Locale.ROOT, "%7.1f s  %s%n", (System.nanoTime() - begin) / 1e9, what);
     }

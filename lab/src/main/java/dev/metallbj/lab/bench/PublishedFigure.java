@@ -4,14 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A figure as {@code lab/bench/bench.json} has it.
+ * A benchmark result as stored in {@code lab/bench/bench.json}.
  *
- * @param name as {@code --only} takes it
+ * @param name the name for {@code --only}
  * @param begin when the benchmark run began
- * @param machine where it was measured
- * @param effort how thoroughly
- * @param load the machine's load average just before
- * @param rows as measured
+ * @param load the machine's load average just before the benchmark
  */
 record PublishedFigure(String name, Instant begin, Machine machine, Effort effort, double load, List<Row> rows) {
     PublishedFigure {

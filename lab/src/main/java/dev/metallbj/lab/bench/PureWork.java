@@ -3,17 +3,17 @@ package dev.metallbj.lab.bench;
 import java.util.function.LongSupplier;
 
 /**
- * A fixed loop of integer arithmetic and memory reads that fit into a core's own cache, on one thread: the yardstick by which figures of different
- * machines can be compared as ratios. It never changes; if it did, no older ratio would mean anything.
+ * A fixed single-threaded loop of integer arithmetic and cached memory reads. Its duration is the reference that makes
+ * results from different machines comparable. Never change it: that would invalidate all earlier ratios.
  */
 final class PureWork {
     private static final int WORDS = 1 << 12;
     private static final int STEPS = 10_000_000;
     private static final long SEED = 0x9E3779B97F4A7C15L;
-    /** What the loop must leave behind, so that nobody can take a part of it out unnoticed. */
+    /** The expected result, which detects changes to the loop. */
     static final long RESULT = 3424150718621835452L;
 
-    /** The first rounds are compiled while they run. */
+    /** The first rounds warm up the JIT compiler. */
     private static final int ROUNDS = 7;
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -21,10 +21,10 @@ final class PureWork {
     private PureWork() {}
 
     /**
-     * Does it several times; takes about half a second.
+     * Runs the loop several times, which takes about half a second.
      *
-     * @return the shortest time, in milliseconds: what the core can do while nobody disturbs it
-     * @throws IllegalStateException if the loop is not the one that it was
+     * @return the shortest time in milliseconds, which is the least disturbed one
+     * @throws IllegalStateException if the loop has been changed
      */
     static double millis() {
         return millis(System::nanoTime);
@@ -37,13 +37,13 @@ final class PureWork {
             long result = loop();
             shortest = Math.min(shortest, nanoTime.getAsLong() - begin);
             if (result != RESULT) {
-                throw new IllegalStateException("the loop of pure work gives " + result + ", not " + RESULT);
+                throw new IllegalStateException("the calibration loop returned " + result + ", not " + RESULT);
             }
         }
         return shortest / NANOS_PER_MILLI;
     }
 
-    /** Each step depends on the one before, so that neither the compiler nor the core can do two at a time. */
+    /** Each step depends on the previous one, so that neither the compiler nor the CPU can parallelize them. */
     static long loop() {
         long[] words = new long[WORDS];
         long state = SEED;

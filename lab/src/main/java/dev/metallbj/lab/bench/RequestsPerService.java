@@ -15,24 +15,24 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * How many requests of each kind both programs send to the API server for a Service: when it comes, when its node dies, when it goes. Three speakers
- * that gossip, one controller.
+ * Counts the API requests per Service of one controller and three gossiping speakers, by verb and resource, when a
+ * Service is created, when its node fails and when it is deleted.
  */
 final class RequestsPerService implements Measurement {
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PACE = Duration.ofMillis(250);
-    /** As long as nothing more is asked, all is said. */
-    private static final Duration QUIET = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    /** The components have finished once they send no request for this long. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
-    /** Address and condition in one status, and one Event; the speaker's object, its status, and one Event. */
-    private static final double FOR_A_NEW_ONE = 2 + 3;
+    /** The controller writes a status and an Event. The speaker creates a ServiceL2Status, its status and an Event. */
+    private static final double CREATE_TARGET = 2 + 3;
 
-    private static final double FOR_A_MOVED_ONE = 4.2;
-    private static final double FOR_A_DELETED_ONE = 1;
+    private static final double MOVE_TARGET = 4.2;
+    private static final double DELETE_TARGET = 1;
     private static final String LEASES = " leases";
-    /** What is asked once, however many Services there are, must not count. */
-    private static final double SHARE_OF_ALL = 0.1;
+    /** The allowance for requests that do not depend on the number of Services. */
+    private static final double FIXED_COST_ALLOWANCE = 0.1;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -42,17 +42,17 @@ final class RequestsPerService implements Measurement {
         }
     }
 
-    /** What both programs have asked for so far. */
-    private record Asked(RequestKinds controller, RequestKinds speakers) {}
+    /** The requests of both components so far. */
+    private record Requests(RequestKinds controller, RequestKinds speakers) {}
 
-    /** One lab from its first Service to its last. One thread. */
+    /** Runs all scenarios in one lab. Not thread-safe. */
     private static final class Session {
         private final Lab lab;
         private final int services;
         private final Progress progress;
         private final Consumer<Row> rows;
         private final Map<Node, Program> speakers = new LinkedHashMap<>();
-        private Asked before = new Asked(new RequestKinds(Map.of()), new RequestKinds(Map.of()));
+        private Requests before = new Requests(new RequestKinds(Map.of()), new RequestKinds(Map.of()));
 
         Session(Lab lab, int services, Progress progress, Consumer<Row> rows) {
             this.lab = lab;
@@ -64,69 +64,69 @@ final class RequestsPerService implements Measurement {
         void run() {
             Program controller = lab.startController();
             lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
-            controller.awaitReady(PATIENCE);
-            speakers.values().forEach(speaker -> speaker.awaitReady(PATIENCE));
+            controller.awaitReady(TIMEOUT);
+            speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT));
             Await.require(
-                    PACE,
-                    PATIENCE,
+                    POLL_INTERVAL,
+                    TIMEOUT,
                     () -> speakers.values().stream().allMatch(one -> one.members("alive") == NODES),
-                    () -> "the speakers do not count each other");
+                    () -> "the speakers have not all joined the gossip group");
             before = awaitQuiet();
 
             progress.step(services + " new Services");
             ManyServices.create(lab, services);
-            Announced.await(services, PATIENCE, speakers.values());
-            report("Service created", services, FOR_A_NEW_ONE);
+            Announced.await(services, TIMEOUT, speakers.values());
+            report("Service created", services, CREATE_TARGET);
 
             Node dying = lab.nodes().getFirst();
             int moved = Announced.count(speaker(dying));
-            progress.step("a node dies that announces " + moved);
+            progress.step("unplugging a node; Services to move: " + moved);
             dying.host().unplug();
             Program dead = speaker(dying);
             speakers.remove(dying);
-            Announced.await(services, PATIENCE, speakers.values());
-            report("announcing node failed", moved, FOR_A_MOVED_ONE);
-            // What it could not say would be said, were it to come back.
+            Announced.await(services, TIMEOUT, speakers.values());
+            report("announcing node failed", moved, MOVE_TARGET);
+            // Otherwise the speaker would send its queued writes if it reconnected.
             dead.kill();
 
-            progress.step("all Services are deleted");
+            progress.step("deleting all Services");
             lab.kubernetes().services().inNamespace(ManyServices.NAMESPACE).delete();
-            Announced.await(0, PATIENCE, speakers.values());
-            report("Service deleted", services, FOR_A_DELETED_ONE);
+            Announced.await(0, TIMEOUT, speakers.values());
+            report("Service deleted", services, DELETE_TARGET);
         }
 
         private Program speaker(Node node) {
             return Optional.ofNullable(speakers.get(node)).orElseThrow();
         }
 
-        /** Since the last time, when nothing more is asked. */
+        /** Waits until the components are idle, and reports the requests since the previous report. */
         private void report(String subject, int count, double limit) {
-            Asked now = awaitQuiet();
+            Requests now = awaitQuiet();
             RequestKinds controller = now.controller.since(before.controller);
             RequestKinds speaker = now.speakers.since(before.speakers);
             before = now;
             double all = (controller.total() + speaker.total()) / (double) count;
             List<Measure> measures = new ArrayList<>();
-            measures.add(Measure.of("API requests", all, "").below(limit + SHARE_OF_ALL));
+            measures.add(Measure.of("API requests", all, "").below(limit + FIXED_COST_ALLOWANCE));
             measures.addAll(measures("controller", controller, count));
             measures.addAll(measures("speaker", speaker, count));
             rows.accept(new Row(subject, measures));
         }
 
-        private static List<Measure> measures(String who, RequestKinds kinds, int count) {
+        private static List<Measure> measures(String component, RequestKinds kinds, int count) {
             return kinds.counts().entrySet().stream()
-                    .map(kind -> Measure.of(who + ": " + kind.getKey(), kind.getValue() / (double) count, ""))
+                    .map(kind -> Measure.of(component + ": " + kind.getKey(), kind.getValue() / (double) count, ""))
                     .toList();
         }
 
-        private Asked awaitQuiet() {
+        private Requests awaitQuiet() {
             return Await.settled(
-                    QUIET,
-                    PATIENCE,
-                    () -> new Asked(requests(Program.Kind.CONTROLLER), requests(Program.Kind.SPEAKER)));
+                    QUIET_PERIOD,
+                    TIMEOUT,
+                    () -> new Requests(requests(Program.Kind.CONTROLLER), requests(Program.Kind.SPEAKER)));
         }
 
-        /** Without those about the Lease, which come with time. */
+        /** Returns a component's requests, except the periodic ones for the Lease. */
         private RequestKinds requests(Program.Kind kind) {
             Map<String, Integer> counts =
                     new TreeMap<>(lab.apiServer().requestsOf(lab.user(kind)).counts());

@@ -5,7 +5,7 @@ import dev.metallbj.lab.process.LiveHeap;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Heap that one more Service takes in each program, between two sizes, and what it consists of. */
+/** Measures the heap that each additional Service retains in each component, in total and by class. */
 final class RetainedHeap implements Measurement {
     private static final int NODES = 3;
     private static final double CONTROLLER_LIMIT = 1_127;

@@ -3,10 +3,10 @@ package dev.metallbj.lab.bench;
 import java.util.List;
 
 /**
- * What was measured under one set of circumstances.
+ * The measurements of one scenario.
  *
- * @param subject what was measured, and under which circumstances
- * @param measures in the order in which they are shown
+ * @param subject the scenario's name
+ * @param measures the values in column order
  */
 record Row(String subject, List<Measure> measures) {
     Row {

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** Durations that were measured, to be asked for their distribution. Immutable. */
+/** The distribution of measured durations. Immutable. */
 final class Samples {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final long[] sorted;
 
-    /** @param durations at least one */
+    /** Creates the distribution of at least one duration. */
     Samples(List<Duration> durations) {
         if (durations.isEmpty()) {
             throw new IllegalArgumentException("nothing was measured");
@@ -23,9 +23,9 @@ final class Samples {
     }
 
     /**
-     * The smallest duration that this share of all does not exceed, in milliseconds.
+     * Returns the nearest-rank quantile in milliseconds.
      *
-     * @param share above 0, up to 1
+     * @param share greater than 0 and at most 1
      */
     double quantile(double share) {
         int rank = (int) Math.ceil(share * sorted.length);

@@ -13,28 +13,28 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What happens to one speaker in a cluster of 100 nodes and 10,000 Services when a node dies, when all others are restarted one by one, and when it
- * is restarted itself; counted by the API server and seen on the wire.
+ * Measures one speaker's API requests and frames in a cluster of 100 nodes and 10,000 Services, when a node fails, when
+ * all other speakers restart one by one, and when it restarts itself.
  */
 final class Scale implements Measurement {
     private static final int NODES = 100;
     private static final int MOVING = 100;
     private static final double MIB = 1 << 20;
 
-    /** Status object deleted and made, its status, one Event, and a list for each round of 25. */
-    private static final double REQUESTS_EACH = 4.2;
+    /** Delete and create the ServiceL2Status, write its status and an Event, plus one list per batch of 25. */
+    private static final double REQUESTS_PER_MOVE = 4.2;
 
     private static final double FIRST_ROUND_MILLIS = 150;
 
-    /** The pace is 500 a second; a sender that comes late catches up on a few. */
-    private static final double LATER_A_SECOND = 515;
+    /** The rate limit is 500 frames per second, and a delayed sender catches up on a few. */
+    private static final double MAX_FRAMES_PER_SECOND = 515;
 
-    /** The same list, object made and deleted, status and Event, and the deletion when the Service moves back. */
-    private static final double REQUESTS_THERE_AND_BACK = 6.2;
+    /** The requests of a takeover, plus the deletion when the Service moves back. */
+    private static final double REQUESTS_PER_ROUND_TRIP = 6.2;
 
-    private static final Duration BURST = Duration.ofSeconds(7);
-    private static final Duration DOWN = Duration.ofMillis(1_500);
-    private static final Duration UP = Duration.ofMillis(1_500);
+    private static final Duration BURST_TIME = Duration.ofSeconds(7);
+    private static final Duration DOWNTIME = Duration.ofMillis(1_500);
+    private static final Duration READY_TIME = Duration.ofMillis(1_500);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -42,19 +42,19 @@ final class Scale implements Measurement {
         try (ScaleCluster cluster = ScaleCluster.start(services, NODES, MOVING, progress)) {
             cluster.awaitQuiet();
             for (int run = 1; run <= effort.of(5, 2); run++) {
-                progress.step("the twin dies, " + run);
-                rows.accept(death(cluster, run));
-                progress.step("and comes back");
-                rows.accept(back(cluster, run));
+                progress.step("the twin node fails, run " + run);
+                rows.accept(measureFailure(cluster, run));
+                progress.step("the twin node rejoins");
+                rows.accept(measureRejoin(cluster, run));
             }
             rows.accept(othersRestarted(cluster, effort.of(NODES - 1, 20), progress));
-            progress.step("restarting the speaker itself");
+            progress.step("restarting the measured speaker");
             rows.accept(restarted(cluster));
             rows.accept(footprint(cluster));
         }
     }
 
-    private static Row death(ScaleCluster cluster, int run) {
+    private static Row measureFailure(ScaleCluster cluster, int run) {
         cluster.writeStatusesOfTwin();
         RequestKinds before = cluster.awaitQuiet();
         Set<String> gone = Set.of(cluster.twin().name());
@@ -67,18 +67,18 @@ final class Scale implements Measurement {
             LogLine decision = cluster.speaker()
                     .awaitLog(lines, line -> line.tellsDeathOf(cluster.twin().name()), ProbedCluster.PATIENCE);
             cluster.awaitShare(gone);
-            Await.pause(BURST);
+            Await.pause(BURST_TIME);
             List<Measure> measures = new ArrayList<>();
             measures.add(Measure.of("declared dead after", (decision.nanoTime() - cut) / 1e6, "ms"));
             measures.addAll(claims.measures(decision.nanoTime(), FIRST_ROUND_MILLIS));
-            measures.add(claims.laterInASecond().below(LATER_A_SECOND));
+            measures.add(claims.laterInASecond().below(MAX_FRAMES_PER_SECOND));
             measures.add(claims.forOthers().below(1));
-            measures.addAll(requests(cluster.awaitQuiet().since(before), moved.size(), REQUESTS_EACH));
+            measures.addAll(requests(cluster.awaitQuiet().since(before), moved.size(), REQUESTS_PER_MOVE));
             return new Row("a node dies, " + run + ".", measures);
         }
     }
 
-    private static Row back(ScaleCluster cluster, int run) {
+    private static Row measureRejoin(ScaleCluster cluster, int run) {
         RequestKinds before = cluster.awaitQuiet();
         Set<String> moved = new HashSet<>(cluster.share(Set.of(cluster.twin().name())));
         moved.removeAll(cluster.share(Set.of()));
@@ -86,7 +86,7 @@ final class Scale implements Measurement {
         cluster.awaitShare(Set.of());
         return new Row(
                 "and comes back, " + run + ".",
-                requests(cluster.awaitQuiet().since(before), moved.size(), 1 + REQUESTS_EACH / 100));
+                requests(cluster.awaitQuiet().since(before), moved.size(), 1 + REQUESTS_PER_MOVE / 100));
     }
 
     private static Row othersRestarted(ScaleCluster cluster, int count, Progress progress) {
@@ -102,12 +102,12 @@ final class Scale implements Measurement {
         cluster.awaitShare(Set.of());
         double cpuSeconds = cpu(cluster).minus(cpu).toNanos() / 1e9;
         List<Measure> measures =
-                new ArrayList<>(requests(cluster.awaitQuiet().since(before), moved, REQUESTS_THERE_AND_BACK));
+                new ArrayList<>(requests(cluster.awaitQuiet().since(before), moved, REQUESTS_PER_ROUND_TRIP));
         measures.add(Measure.of("CPU", cpuSeconds, "s"));
         return new Row(count + " others restarted", measures);
     }
 
-    /** A DaemonSet waits for a Pod to be ready before it takes the next one. */
+    /** Restarts a speaker and pauses, like a DaemonSet that waits for each Pod to be ready. */
     private static void restart(ScaleCluster cluster, Node node) {
         try {
             cluster.crowd().stop(node);
@@ -115,9 +115,9 @@ final class Scale implements Measurement {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while " + node + " was restarted", e);
         }
-        Await.pause(DOWN);
+        Await.pause(DOWNTIME);
         cluster.crowd().restart(node);
-        Await.pause(UP);
+        Await.pause(READY_TIME);
     }
 
     private static Row restarted(ScaleCluster cluster) {
@@ -126,10 +126,10 @@ final class Scale implements Measurement {
         cluster.startSpeaker();
         int share = cluster.share(Set.of()).size();
         return new Row(
-                "itself restarted", requests(cluster.awaitQuiet().since(before), share, REQUESTS_THERE_AND_BACK));
+                "itself restarted", requests(cluster.awaitQuiet().since(before), share, REQUESTS_PER_ROUND_TRIP));
     }
 
-    /** By kind, and together for each Service that moved. */
+    /** Returns the request counts by kind, and the total per moved Service. */
     private static List<Measure> requests(RequestKinds kinds, int moved, double limit) {
         int deleted = kinds.count("delete", "servicel2statuses");
         int made = kinds.count("create", "servicel2statuses");

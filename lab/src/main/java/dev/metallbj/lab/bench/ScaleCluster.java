@@ -20,26 +20,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One real speaker in a cluster of many nodes, whose other speakers only gossip. No Service has a home, and no controller runs once all have addresses. Most Services are everybody's; those of a second
- * pool belong to the real node and one other, the twin, so that the twin's death moves many of them to the real speaker. One thread.
+ * A large cluster with one real speaker; the other speakers only gossip. No Service has a home node, and the controller
+ * is stopped once all have IPs.
+ *
+ * <p>Any node may announce most Services. Those of a second pool are restricted to the real node and one other, the
+ * twin, so that the twin's failure moves many IPs to the real speaker. Not thread-safe.
  */
 final class ScaleCluster implements AutoCloseable {
     private static final String PAIRS = "pairs";
-    private static final String EVERYBODYS_POOL = "198.19.128.0/17";
+    private static final String SHARED_POOL = "198.19.128.0/17";
     private static final String PAIRS_FIRST = "198.19.0.1";
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration PACE = Duration.ofSeconds(1);
-    private static final String NO_NETWORK = "NetworkUnavailable";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String NETWORK_UNAVAILABLE = "NetworkUnavailable";
 
-    /** Nothing more is to be expected when nothing was asked for so long. */
-    private static final Duration QUIET = Duration.ofSeconds(3);
+    /** The speaker has finished once it sends no request for this long. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
     private static final String POOLS = """
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
-            metadata: {name: everybodys}
-            spec: {addresses: [EVERYBODYS_POOL], serviceAllocation: {priority: 1, namespaces: [many]}}
+            metadata: {name: shared}
+            spec: {addresses: [SHARED_POOL], serviceAllocation: {priority: 1, namespaces: [many]}}
             ---
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
@@ -50,8 +53,8 @@ final class ScaleCluster implements AutoCloseable {
     private static final String ADVERTISEMENTS = """
             apiVersion: metallb.io/v1beta1
             kind: L2Advertisement
-            metadata: {name: everybodys}
-            spec: {ipAddressPools: [everybodys]}
+            metadata: {name: shared}
+            spec: {ipAddressPools: [shared]}
             ---
             apiVersion: metallb.io/v1beta1
             kind: L2Advertisement
@@ -65,10 +68,10 @@ final class ScaleCluster implements AutoCloseable {
     private final Node real;
     private final Crowd crowd;
     private final Node twin;
-    private final Map<String, String> everybodys = new HashMap<>();
+    private final Map<String, String> sharedIps = new HashMap<>();
     private final Map<String, String> pairs = new HashMap<>();
 
-    /** The nodes that may announce an address, the winner first; worked out once, so that no hash is made while the speaker is measured. */
+    /** The candidate nodes of each IP, winner first. Precomputed, so that hashing does not disturb the measurement. */
     private final Map<String, List<String>> orders = new HashMap<>();
 
     private Optional<Program> speaker = Optional.empty();
@@ -81,11 +84,11 @@ final class ScaleCluster implements AutoCloseable {
     }
 
     /**
-     * Starts it; returns when every Service has its address, every status its object, and the real speaker announces its share.
+     * Starts the cluster, and returns once all Services have IPs and statuses and the real speaker announces its share.
      *
-     * @param services of all namespaces together
-     * @param nodes the real one included
-     * @param moving so many the twin announces, and the real speaker when the twin is dead
+     * @param services the total in all namespaces
+     * @param nodes the number of nodes, including the real one
+     * @param moving the number of Services that move from the twin to the real speaker when the twin fails
      */
     static ScaleCluster start(int services, int nodes, int moving, Progress progress) {
         Lab lab = Lab.builder()
@@ -120,8 +123,8 @@ final class ScaleCluster implements AutoCloseable {
                         POOLS,
                         lab.namespace(),
                         Map.of(
-                                "EVERYBODYS_POOL",
-                                EVERYBODYS_POOL,
+                                "SHARED_POOL",
+                                SHARED_POOL,
                                 "PAIRS_POOL",
                                 addresses.getFirst() + "-" + addresses.getLast()));
         progress.step("creating " + services + " Services");
@@ -129,17 +132,17 @@ final class ScaleCluster implements AutoCloseable {
         ManyServices.none(lab).grow(services - addresses.size());
         Program controller = lab.startController();
         awaitAddresses(PAIRS, addresses.size(), pairs);
-        awaitAddresses(ManyServices.NAMESPACE, services - addresses.size(), everybodys);
-        everybodys.values().forEach(ip -> orders.put(ip, order(ip, all())));
+        awaitAddresses(ManyServices.NAMESPACE, services - addresses.size(), sharedIps);
+        sharedIps.values().forEach(ip -> orders.put(ip, order(ip, all())));
         pairs.values().forEach(ip -> orders.put(ip, order(ip, pair())));
         controller.stop();
-        // Not before: the controller would make nodes of the crowd the homes, and the crowd reads no homes.
+        // Apply these last. The controller would pick gossip-only nodes as home nodes, which they do not implement.
         lab.apiServer()
                 .manifests()
                 .applyText(ADVERTISEMENTS, lab.namespace(), Map.of("REAL", real.name(), "TWIN", twin.name()));
     }
 
-    /** The first addresses of a range, until the twin is the winner of so many. */
+    /** Returns consecutive IPs, just enough for the twin to win {@code moving} of them. */
     private List<String> pairAddresses(int moving) {
         List<String> addresses = new ArrayList<>();
         IpAddress next = IpAddress.parse(PAIRS_FIRST);
@@ -153,21 +156,21 @@ final class ScaleCluster implements AutoCloseable {
     }
 
     private void awaitAddresses(String namespace, int count, Map<String, String> into) {
-        AddressWatch.await(lab, namespace, count, PATIENCE)
+        AddressWatch.await(lab, namespace, count, TIMEOUT)
                 .forEach((service, address) -> into.put(service, address.ip()));
     }
 
-    /** Of the twin, as its speaker would have written them since it announces again. */
+    /** Writes the statuses that the twin's speaker would have written after rejoining. */
     void writeStatusesOfTwin() {
         writeStatuses(List.of(twin));
     }
 
-    /** One for each Service that one of these nodes of the crowd announces; the real speaker writes its own. */
+    /** Writes a status for each Service that one of these gossip-only nodes would announce. */
     private void writeStatuses(List<Node> nodes) {
         CrowdStatuses statuses = new CrowdStatuses(lab.kubernetes(), lab.namespace());
         List<Runnable> writes = new ArrayList<>();
         for (Node node : nodes) {
-            everybodys.forEach((service, ip) -> {
+            sharedIps.forEach((service, ip) -> {
                 if (winner(ip).equals(node.name())) {
                     writes.add(() -> statuses.write(node, ManyServices.NAMESPACE, service));
                 }
@@ -199,7 +202,7 @@ final class ScaleCluster implements AutoCloseable {
         return orders.getOrDefault(ip, List.of()).getFirst();
     }
 
-    /** What the real speaker announces while these nodes have no speaker. */
+    /** Returns the IPs that the real speaker announces while the given nodes have no speaker. */
     Set<String> share(Set<String> gone) {
         Set<String> share = new HashSet<>();
         orders.forEach((ip, nodes) -> {
@@ -222,7 +225,7 @@ final class ScaleCluster implements AutoCloseable {
         return crowd;
     }
 
-    /** The other node of the second pool. */
+    /** Returns the other node that may announce the second pool. */
     Node twin() {
         return twin;
     }
@@ -232,37 +235,37 @@ final class ScaleCluster implements AutoCloseable {
     }
 
     /**
-     * Starts the real speaker; returns when it announces its share. Who comes back to a group takes nothing from the others, unless nothing would move at that moment: so the
-     * node has no network until its speaker has joined.
+     * Starts the real speaker, and waits until it announces its share. A rejoining speaker regains its rank only when
+     * that would move no IP, so the node is marked NetworkUnavailable until the speaker has joined.
      */
     void startSpeaker() {
-        real.setCondition(NO_NETWORK, "True");
+        real.setCondition(NETWORK_UNAVAILABLE, "True");
         Program starting = lab.startSpeaker(real);
         speaker = Optional.of(starting);
         int nodes = crowd.nodes().size() + 1;
         Await.require(
-                PACE,
-                PATIENCE,
+                POLL_INTERVAL,
+                TIMEOUT,
                 () -> ProbedCluster.alive(starting) == nodes,
-                () -> "the speaker counts " + ProbedCluster.alive(starting) + " members alive, not " + nodes);
+                () -> "the speaker sees " + ProbedCluster.alive(starting) + " members alive, not " + nodes);
         awaitQuiet();
-        real.setCondition(NO_NETWORK, "False");
+        real.setCondition(NETWORK_UNAVAILABLE, "False");
         awaitShare(Set.of());
     }
 
-    /** Waits until the real speaker announces as many as it has to while these nodes have no speaker. */
+    /** Waits until the real speaker announces its share for the case that the given nodes have no speaker. */
     void awaitShare(Set<String> gone) {
-        Announced.await(share(gone).size(), PATIENCE, List.of(speaker()));
+        Announced.await(share(gone).size(), TIMEOUT, List.of(speaker()));
     }
 
-    /** What the real speaker has asked the API server for so far. */
+    /** Returns the real speaker's API requests so far. */
     RequestKinds requests() {
         return lab.apiServer().requestsOf(lab.user(Program.Kind.SPEAKER));
     }
 
-    /** Waits until it asks for nothing any more; returns what it has asked for so far. */
+    /** Waits until the real speaker stops sending API requests, and returns its requests so far. */
     RequestKinds awaitQuiet() {
-        return Await.settled(QUIET, PATIENCE, this::requests);
+        return Await.settled(QUIET_PERIOD, TIMEOUT, this::requests);
     }
 
     @Override

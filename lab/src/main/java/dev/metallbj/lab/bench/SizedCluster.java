@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The objects of a cluster of a given size, with all addresses assigned. Its nodes but the first have no machine. No program runs but while it grows. Of the
- * range for measurements (198.19.0.0/16, RFC 2544) the lower half is for pools, 16 addresses each, the upper one for nodes. One thread.
+ * Creates the objects of a cluster of a given size, with all IPs assigned. Only the first node has a host, and the
+ * controller runs only while the cluster grows. The lower half of 198.19.0.0/16 (RFC 2544) provides pools of 16 IPs,
+ * and the upper half node addresses. Not thread-safe.
  */
 final class SizedCluster {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final String POOL_MANIFEST = """
             apiVersion: metallb.io/v1beta1
@@ -38,28 +39,24 @@ final class SizedCluster {
     private int pools;
     private Optional<ManyServices> services = Optional.empty();
 
-    /** @param lab with its own nodes, the webhook's certificate, and no pools */
+    /** Uses a lab that has the webhook certificate and no pools. */
     SizedCluster(Lab lab, Progress progress) {
         this.lab = lab;
         this.progress = progress;
         this.nodes = new ArrayList<>(lab.nodes());
     }
 
-    /** Those with and without a machine. */
+    /** Returns all nodes, including those without a host. */
     List<Node> nodes() {
         return List.copyOf(nodes);
     }
 
-    /**
-     * Makes what is missing; returns when every Service has its address.
-     *
-     * @param size no less of anything than before
-     */
+    /** Creates the missing objects, and waits until every Service has an IP. No dimension of the size may shrink. */
     void grow(ClusterSize size) {
         progress.step("registering nodes up to " + size.nodes());
         register(size.nodes());
         Program controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.empty());
-        controller.awaitReady(PATIENCE);
+        controller.awaitReady(TIMEOUT);
         progress.step("applying pools up to " + size.pools());
         ParallelWrites.forEach(pools, size.pools(), this::apply);
         pools = size.pools();
@@ -67,11 +64,11 @@ final class SizedCluster {
         ManyServices all = services.orElseGet(() -> ManyServices.none(lab, nodes, size.endpoints()));
         services = Optional.of(all);
         all.grow(size.services());
-        AddressWatch.await(lab, ManyServices.NAMESPACE, size.services(), PATIENCE);
+        AddressWatch.await(lab, ManyServices.NAMESPACE, size.services(), TIMEOUT);
         controller.stop();
     }
 
-    /** Applies one pool more, as a user does while a controller runs, and its advertisement; returns after how long the API server had accepted the pool. */
+    /** Applies one more pool and its advertisement, and returns how long the API server took to admit the pool. */
     Duration applyOneMore() {
         long begin = System.nanoTime();
         applyPool(pools);

@@ -15,31 +15,31 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A speaker starts while the others announce everything, and later gets back what it had. What it says about the addresses of others, in answers or
- * gratuitous frames, is counted on its own cable. A client asks for all addresses all the time.
+ * Starts a speaker while the other speakers announce all IPs, and later moves its IPs back. Counts the replies and
+ * gratuitous frames that it sends for other nodes' IPs, while a client continuously sends ARP requests for all IPs.
  */
 final class StartingSpeaker implements Measurement {
-    private static final int OTHERS = 30;
-    private static final Duration AFTERWARDS = Duration.ofSeconds(3);
+    private static final int OTHER_SERVICES = 30;
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         int runs = effort.of(10, 3);
-        try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(OTHERS, 0), progress);
+        try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(OTHER_SERVICES, 0), progress);
                 ArpStorm _ =
                         ArpStorm.start(cluster.lab().client(), List.of(new ArpStorm.Part(cluster.addresses(), 1)))) {
             Starts starts = new Starts(cluster);
             List<Node> nodes = cluster.lab().nodes();
             for (int i = 0; i < runs; i++) {
                 Node node = nodes.get(i % nodes.size());
-                progress.step("the speaker of " + node + " starts again");
+                progress.step("the speaker of " + node + " restarts");
                 starts.once(node);
             }
             rows.accept(starts.row(runs));
         }
     }
 
-    /** Counts over all starts. */
+    /** The totals over all starts. */
     private static final class Starts {
         private final ProbedCluster cluster;
         private int foreignAnswers;
@@ -53,24 +53,24 @@ final class StartingSpeaker implements Measurement {
         void once(Node node) {
             List<String> own = cluster.addressesOf(node);
             cluster.speaker(node).stop();
-            // As the controller does it after a while.
+            // The controller would do this after a delay.
             own.forEach(ip -> cluster.setHome(ip, cluster.successorFor(ip)));
             String source = "arp and ether src " + node.host().addresses().mac();
             try (Wire wire = Wire.on(node.host().port(), source)) {
                 cluster.startSpeaker(node);
                 cluster.awaitMembers();
-                Await.pause(AFTERWARDS);
-                long told = System.nanoTime();
+                Await.pause(SETTLE_TIME);
+                long movedBackAt = System.nanoTime();
                 own.forEach(ip -> cluster.setHome(ip, node));
                 Announced.await(own.size(), ProbedCluster.PATIENCE, List.of(cluster.speaker(node)));
-                Await.pause(AFTERWARDS);
-                Set<IpAddress> its = own.stream().map(IpAddress::parse).collect(Collectors.toSet());
-                wire.frames().forEach(frame -> note(frame, frame.nanoTime() - told < 0 ? Set.of() : its));
+                Await.pause(SETTLE_TIME);
+                Set<IpAddress> ownIps = own.stream().map(IpAddress::parse).collect(Collectors.toSet());
+                wire.frames().forEach(frame -> count(frame, frame.nanoTime() - movedBackAt < 0 ? Set.of() : ownIps));
             }
         }
 
-        /** The node's kernel asks as well; a request that is no claim says nothing about an address. */
-        private void note(Frame frame, Set<IpAddress> own) {
+        /** Counts replies and gratuitous frames. Ordinary requests, which the node's kernel also sends, claim no IP. */
+        private void count(Frame frame, Set<IpAddress> own) {
             frame.arp().ifPresent(arp -> {
                 boolean claim = GratuitousArp.of(frame).isPresent();
                 boolean mine = own.contains(arp.senderIp());

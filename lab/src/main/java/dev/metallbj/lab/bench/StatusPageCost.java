@@ -24,56 +24,56 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * What it costs the controller that somebody looks at the status page, within 100m of CPU and 100 MiB: before, while a page asks twice a second as a browser does, and when nobody
- * has asked for a minute.
+ * Measures what the status page costs a controller that is limited to 100m and 100Mi: before the page is opened, while
+ * a browser polls twice a second, and after the page has been closed for over a minute.
  */
 final class StatusPageCost implements Measurement {
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(20);
-    private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration AN_ANSWER = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
-    /** After the last question everything is kept for a minute, and heap is given back a little later. */
-    private static final Duration FORGOTTEN = Duration.ofSeconds(80);
+    /** The page's data is kept for a minute after the last request, and the heap shrinks shortly afterwards. */
+    private static final Duration EXPIRY_TIME = Duration.ofSeconds(80);
 
     private static final double MIB = 1 << 20;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         int services = effort.of(10_000, 1_300);
-        Duration watched = Duration.ofSeconds(effort.of(60, 20));
+        Duration period = Duration.ofSeconds(effort.of(60, 20));
         try (Lab lab = BenchLab.start(NODES, BenchLab.LARGE_POOL, progress)) {
             progress.step("announcing " + services + " Services");
             announce(lab, services);
-            progress.step("starting the controller within its limits");
+            progress.step("starting the controller with resource limits");
             Cgroup limits = BenchLab.usersLimits(lab, "controller");
             Program controller = lab.startController(List.of(), Map.of(), Optional.of(limits));
-            controller.awaitReady(PATIENCE);
+            controller.awaitReady(TIMEOUT);
             Await.pause(Duration.ofSeconds(effort.of(45, 10)));
             Page page = new Page(lab);
             progress.step("page closed");
-            rows.accept(row("page closed", controller, limits, () -> Await.pause(watched)));
-            progress.step("the page is opened");
+            rows.accept(row("page closed", controller, limits, () -> Await.pause(period)));
+            progress.step("opening the page");
             double first = page.open(services);
-            List<Double> answers = new ArrayList<>();
-            Row open = row("page open", controller, limits, () -> answers.addAll(page.follow(watched)));
+            List<Double> latencies = new ArrayList<>();
+            Row open = row("page open", controller, limits, () -> latencies.addAll(page.follow(period)));
             List<Measure> measures = new ArrayList<>(open.measures());
             measures.add(Measure.of("initial load", first, "s"));
             measures.add(Measure.of(
-                    "poll, median", answers.stream().sorted().toList().get(answers.size() / 2), "ms"));
+                    "poll, median", latencies.stream().sorted().toList().get(latencies.size() / 2), "ms"));
             measures.add(Measure.of("why", page.seconds("why?service=" + ManyServices.NAMESPACE + "/service-1"), "s"));
             measures.add(Measure.of("status", page.seconds("status"), "s"));
             rows.accept(new Row(open.subject(), measures));
-            progress.step("the page is closed");
-            Await.pause(FORGOTTEN);
-            rows.accept(row("80 s after closing", controller, limits, () -> Await.pause(watched)));
+            progress.step("closing the page");
+            Await.pause(EXPIRY_TIME);
+            rows.accept(row("80 s after closing", controller, limits, () -> Await.pause(period)));
         }
     }
 
     private static void announce(Lab lab, int count) {
         ManyServices.create(lab, count);
         Program controller = lab.startController();
-        AddressWatch.await(lab, ManyServices.NAMESPACE, count, PATIENCE);
+        AddressWatch.await(lab, ManyServices.NAMESPACE, count, TIMEOUT);
         lab.nodes().forEach(lab::startSpeaker);
         var statuses = lab.kubernetes()
                 .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
@@ -85,7 +85,7 @@ final class StatusPageCost implements Measurement {
         };
         Await.require(
                 Duration.ofSeconds(5),
-                PATIENCE,
+                TIMEOUT,
                 () -> reported.getAsLong() == count,
                 () -> "the speakers report " + reported.getAsLong() + " Services");
         controller.stop();
@@ -106,7 +106,7 @@ final class StatusPageCost implements Measurement {
                 Measure.of("OOM kills", (double) limits.oomKills(), "").below(1));
     }
 
-    /** As the script of the page asks. */
+    /** Sends the same requests as the page's script. */
     private static final class Page {
         private final Lab lab;
         private String revision = "";
@@ -115,55 +115,55 @@ final class StatusPageCost implements Measurement {
             this.lab = lab;
         }
 
-        /** Asks until it has been told who answers for every Service; returns the seconds that took. */
+        /** Polls until the page has the announcing node of every Service, and returns the elapsed seconds. */
         double open(int services) {
             long begin = System.nanoTime();
-            Set<String> answered = new HashSet<>();
+            Set<String> announced = new HashSet<>();
             Await.require(
-                    PAUSE,
-                    PATIENCE,
+                    POLL_INTERVAL,
+                    TIMEOUT,
                     () -> {
-                        for (JsonNode service : ask().path("services")) {
+                        for (JsonNode service : poll().path("services")) {
                             if (!service.path("node").asText().isEmpty()) {
-                                answered.add(service.path("name").asText());
+                                announced.add(service.path("name").asText());
                             }
                         }
-                        return answered.size() == services;
+                        return announced.size() == services;
                     },
-                    () -> "of " + services + " Services " + answered.size() + " are told of");
+                    () -> "of " + services + " Services " + announced.size() + " have a node on the page");
             return (System.nanoTime() - begin) / 1e9;
         }
 
-        /** Returns how long each answer took, in milliseconds. */
+        /** Polls for the given time, and returns the latency of each request in milliseconds. */
         List<Double> follow(Duration time) {
-            List<Double> answers = new ArrayList<>();
+            List<Double> latencies = new ArrayList<>();
             long end = System.nanoTime() + time.toNanos();
             while (System.nanoTime() - end < 0) {
                 long begin = System.nanoTime();
-                ask();
-                answers.add((System.nanoTime() - begin) / 1e6);
-                Await.pause(PAUSE);
+                poll();
+                latencies.add((System.nanoTime() - begin) / 1e6);
+                Await.pause(POLL_INTERVAL);
             }
-            return answers;
+            return latencies;
         }
 
-        /** How long the answer to one of the plugin's questions takes. */
-        double seconds(String question) {
+        /** Returns the latency of one of the plugin's requests, in seconds. */
+        double seconds(String path) {
             long begin = System.nanoTime();
-            get(question + (question.contains("?") ? "&" : "?") + "format=json");
+            get(path + (path.contains("?") ? "&" : "?") + "format=json");
             return (System.nanoTime() - begin) / 1e9;
         }
 
-        private JsonNode ask() {
-            JsonNode answer = get("overview?after=" + revision);
-            revision = answer.path("revision").asText();
-            return answer;
+        private JsonNode poll() {
+            JsonNode response = get("overview?after=" + revision);
+            revision = response.path("revision").asText();
+            return response;
         }
 
         private JsonNode get(String path) {
             try {
                 return new ObjectMapper()
-                        .readTree(Http.get(lab.segment().namespace(), PageCluster.URL + path, AN_ANSWER, Map.of())
+                        .readTree(Http.get(lab.segment().namespace(), PageCluster.URL + path, REQUEST_TIMEOUT, Map.of())
                                 .body());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -3,21 +3,21 @@ package dev.metallbj.lab.bench;
 import java.util.OptionalDouble;
 
 /**
- * What the machine was like just before a figure was measured.
+ * The state of the machine just before a benchmark.
  *
- * @param load the machine's load average: what else ran on it
- * @param pureWorkMillis how long {@link PureWork} took: how fast a core was
+ * @param load the load average
+ * @param pureWorkMillis the duration of {@link PureWork}, which indicates the speed of a core
  */
 record Surroundings(double load, double pureWorkMillis) {
     private static final double MILLIS = 1_000;
 
-    /** Now; takes about half a second. */
+    /** Measures the current state, which takes about half a second. */
     static Surroundings look() {
         return new Surroundings(Machine.load(), PureWork.millis());
     }
 
     /**
-     * A time as a multiple of the pure work's, a rate as so many in the time of it; empty for what does not depend on how fast a core is.
+     * Normalizes a time or rate to the calibration loop's duration. Empty for units that do not depend on CPU speed.
      */
     OptionalDouble ratio(Measure measure) {
         return switch (measure.unit()) {

@@ -9,26 +9,28 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Edits pools and sees what comes of it: by a watch of the Services, and by the API server's own count of requests. One thread. */
+/**
+ * Edits pools and observes the effect, through a Service watch and the API server's request counts. Not thread-safe.
+ */
 final class WatchedEdits implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
-    private static final Duration PACE = Duration.ofMillis(50);
-    private static final Duration WATCHED = Duration.ofSeconds(10);
-    /** Nothing more is to be expected when nothing was written for so long. */
-    private static final Duration QUIET = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration OBSERVATION_TIME = Duration.ofSeconds(10);
+    /** The controller has finished once it writes nothing for this long. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final ApiServer server;
     private final String namespace;
     private final AddressWatch watch;
 
     /**
-     * What came of an edit.
+     * The effect of an edit.
      *
-     * @param seconds from the request to the last status
-     * @param statusWrites requests that wrote a Service, refused ones included
-     * @param events requests that wrote an Event
+     * @param seconds the time from the request to the last status write
+     * @param statusWrites the requests that wrote a Service, including rejected ones
+     * @param events the requests that wrote an Event
      */
     record Outcome(double seconds, long statusWrites, long events) {}
 
@@ -38,20 +40,20 @@ final class WatchedEdits implements AutoCloseable {
         this.watch = new AddressWatch(lab.kubernetes(), ManyServices.NAMESPACE);
     }
 
-    /** How many Services have an address. */
+    /** Returns the number of Services that have an IP. */
     int count() {
         return watch.count();
     }
 
-    /** How many Services have an address of this range. */
+    /** Returns the number of Services that have an IP in the range. */
     int count(IpRange range) {
         return watch.count(range);
     }
 
     /**
-     * Waits until it holds, and then until nothing is written any more.
+     * Waits until the condition holds and the writes have stopped.
      *
-     * @throws IllegalStateException if it does not within 5 minutes
+     * @throws IllegalStateException after 5 minutes
      */
     void settle(BooleanSupplier condition) {
         await(condition);
@@ -59,26 +61,26 @@ final class WatchedEdits implements AutoCloseable {
     }
 
     /**
-     * Applies a pool, and measures until the condition holds and nothing is written any more.
+     * Applies a pool, and measures until the condition holds and the writes have stopped.
      *
-     * @param addresses entries of {@code spec.addresses}, with commas between
+     * @param addresses the comma-separated entries of {@code spec.addresses}
      */
     Outcome edit(String pool, boolean autoAssign, String addresses, BooleanSupplier condition) {
         RequestCounts before = server.requests();
         long begin = System.nanoTime();
         apply(pool, autoAssign, addresses);
         await(condition);
-        double seconds = (System.nanoTime() - begin) / NANOS;
+        double seconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
         awaitQuiet();
         return outcome(seconds, before);
     }
 
-    /** Applies a pool that should lead to nothing, or little; counts what is written in 10 s. */
+    /** Applies a pool that should have little or no effect, and counts the writes of the next 10 s. */
     Outcome edit(String pool, boolean autoAssign, String addresses) {
         RequestCounts before = server.requests();
         apply(pool, autoAssign, addresses);
-        Await.pause(WATCHED);
-        return outcome((double) WATCHED.toSeconds(), before);
+        Await.pause(OBSERVATION_TIME);
+        return outcome((double) OBSERVATION_TIME.toSeconds(), before);
     }
 
     private Outcome outcome(double seconds, RequestCounts before) {
@@ -97,11 +99,11 @@ final class WatchedEdits implements AutoCloseable {
 
     private void await(BooleanSupplier condition) {
         Await.require(
-                PACE, PATIENCE, condition, () -> watch.count() + " Services have an address; " + server.requests());
+                POLL_INTERVAL, TIMEOUT, condition, () -> watch.count() + " Services have an address; " + server.requests());
     }
 
     private void awaitQuiet() {
-        Await.settled(QUIET, PATIENCE, () -> {
+        Await.settled(QUIET_PERIOD, TIMEOUT, () -> {
             RequestCounts counts = server.requests();
             return AssignmentRace.statusWrites(counts) + AssignmentRace.events(counts);
         });

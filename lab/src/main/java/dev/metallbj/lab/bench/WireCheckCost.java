@@ -3,10 +3,10 @@ package dev.metallbj.lab.bench;
 import dev.metallbj.lab.probe.UdpProbe;
 import java.util.function.Consumer;
 
-/** What it costs a failover that the speakers ask on the wire first: two clusters side by side, one of which does not ask, in turns. */
+/** Measures how much ownership probes delay a failover, by alternating between clusters with and without them. */
 final class WireCheckCost implements Measurement {
-    private static final double MOST_MILLIS = 50;
-    private static final double AT_MOST = 0.001;
+    private static final double LIMIT_MILLIS = 50;
+    private static final double EPSILON = 0.001;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -29,7 +29,7 @@ final class WireCheckCost implements Measurement {
             rows.accept(Row.of(
                     "difference",
                     Measure.of("p50", on.outages().median() - off.outages().median(), "ms")
-                            .below(MOST_MILLIS + AT_MOST)));
+                            .below(LIMIT_MILLIS + EPSILON)));
         }
     }
 }

@@ -1,8 +1,9 @@
 /**
- * The benchmarks: one class a figure of {@code lab/bench/bench.json}, measured on the programs as {@code make dist} leaves them.
+ * The benchmarks, with one class per entry of {@code lab/bench/bench.json}. They run the components that {@code make
+ * dist} builds.
  *
- * <p>Owns what it measures and nothing else; each figure builds its own lab and removes it. Runs on the thread of {@code main}. Not pure.
- * Must not know how the programs work inside, apart from the allocator, which one figure measures by itself.
+ * <p>Each benchmark starts and removes its own lab, on the main thread. Not pure. Only the JMH benchmarks may depend on
+ * the components' internals.
  */
 @NullMarked
 package dev.metallbj.lab.bench;

@@ -21,33 +21,31 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Nodes whose speakers only gossip, beside the real ones of a lab: the same agent, protocol and key on real sockets, and the objects in the API that
- * other speakers look for. Each has an address and tells a MAC of its own, but all share one machine, on which nobody answers for a Service. They are
- * called {@code crowd-1} and so on, and take the place of the lab's further clients in the address plan. One thread.
+ * Adds nodes to a lab whose speakers only gossip. They use the real agent, key and sockets, and have Node and Pod
+ * objects. Each has its own IP and advertises its own MAC, but all share one host, which announces no Service.
+ *
+ * <p>The nodes are named {@code crowd-1} and so on, and use the address plan's entries for additional clients. Not
+ * thread-safe.
  */
 public final class Crowd implements AutoCloseable {
-    /** There are so many places in the address plan. */
+    /** The number of entries in the address plan. */
     public static final int MOST = 99;
 
     private static final String INTERFACE = "eth0";
 
     private final Lab lab;
-    private final Host machine;
+    private final Host host;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Node, GossipMember> members = new LinkedHashMap<>();
-    private final Set<Node> without = new HashSet<>();
+    private final Set<Node> poweredOff = new HashSet<>();
 
-    /**
-     * Makes the machine and the objects; nobody gossips yet.
-     *
-     * @param count of nodes, 1 to {@link #MOST}
-     */
+    /** Creates the host and the objects of 1 to {@link #MOST} nodes, without starting gossip. */
     public Crowd(Lab lab, int count) {
         if (count < 1 || count > MOST) {
-            throw new IllegalArgumentException("a crowd has 1 to " + MOST + " nodes, not " + count);
+            throw new IllegalArgumentException("expected 1 to " + MOST + " nodes, not " + count);
         }
         this.lab = lab;
-        this.machine = lab.segment().addClient("crowd", 1);
+        this.host = lab.segment().addClient("crowd", 1);
         List<String> more = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
             AddressPlan.Addresses addresses = AddressPlan.client(i);
@@ -59,26 +57,26 @@ public final class Crowd implements AutoCloseable {
             node.addSpeakerPod(lab.namespace());
             nodes.add(node);
         }
-        machine.namespace().ipBatch(more);
-        // The first address may go, and the others stay.
-        machine.namespace().sysctl("ipv4/conf/all/promote_secondaries", "1");
+        host.namespace().ipBatch(more);
+        // Keeps the other addresses when the primary one is deleted.
+        host.namespace().sysctl("ipv4/conf/all/promote_secondaries", "1");
         lab.run().onClose(this);
     }
 
-    /** In the order of their numbers. */
+    /** Returns the nodes in numerical order. */
     public List<Node> nodes() {
         return List.copyOf(nodes);
     }
 
-    /** All members open their ports and join, one after the other. */
+    /** Starts all members, one at a time. */
     public void startAll() {
         nodes.forEach(this::start);
     }
 
-    /** The member of a node opens its port and joins; the node has power again. */
+    /** Restores the node's address if it was cut, and starts its member, which joins the group. */
     public void start(Node node) {
-        if (without.remove(node)) {
-            machine.namespace().ip("addr", "add", prefix(node), "dev", INTERFACE);
+        if (poweredOff.remove(node)) {
+            host.namespace().ip("addr", "add", prefix(node), "dev", INTERFACE);
         }
         IpAddress address = address(node);
         MemberMeta.Reach reach = new MemberMeta.Reach(
@@ -95,8 +93,8 @@ public final class Crowd implements AutoCloseable {
                         INTERFACE, MacAddress.parse(node.addresses().mac()), Optional.of(reach))),
                 false);
         List<SpeakerPod> pods = pods();
-        // Its thread, and so its sockets, are where it is started.
-        GossipMember member = machine.namespace()
+        // The member's thread and sockets inherit the network namespace of the thread that starts it.
+        GossipMember member = host.namespace()
                 .call(() -> new GossipMember(node.name(), address, lab.gossip().encryption(), meta, () -> pods));
         members.put(node, member);
     }
@@ -109,7 +107,7 @@ public final class Crowd implements AutoCloseable {
         return IpAddress.parse(node.addresses().v4());
     }
 
-    /** Of all speakers, the real ones included. */
+    /** Returns the Pods of all speakers, including the real ones. */
     private List<SpeakerPod> pods() {
         List<SpeakerPod> pods = new ArrayList<>();
         List<Node> all = new ArrayList<>(lab.nodes());
@@ -119,28 +117,28 @@ public final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Waits until each member counts so many others live.
+     * Waits until each member sees {@code others} other members alive.
      *
-     * @throws IllegalStateException if that takes longer than a minute
+     * @throws IllegalStateException after a minute
      */
     public void awaitTogether(int others) {
         GossipMember.awaitTogether(members.values(), others);
     }
 
-    /** The node is gone without a word, as when its power is cut: nobody says any more that its port is closed. Its objects stay. */
+    /** Simulates a power failure: the node sends nothing, not even ICMP port unreachable. Its API objects remain. */
     public void cut(Node node) {
-        machine.namespace().ip("addr", "del", prefix(node), "dev", INTERFACE);
-        without.add(node);
+        host.namespace().ip("addr", "del", prefix(node), "dev", INTERFACE);
+        poweredOff.add(node);
         member(node).close();
     }
 
-    /** As a DaemonSet does it: the member tells everybody that it leaves, and its Pod is gone. */
+    /** Stops a speaker as a DaemonSet does: the member leaves gracefully, and its Pod is deleted. */
     public void stop(Node node) throws InterruptedException {
         member(node).leave();
         node.deleteSpeakerPod(lab.namespace());
     }
 
-    /** After {@link #stop}: a new Pod, which joins again. */
+    /** Creates a new Pod after {@link #stop}, and rejoins the group. */
     public void restart(Node node) {
         node.addSpeakerPod(lab.namespace());
         start(node);
@@ -154,7 +152,7 @@ public final class Crowd implements AutoCloseable {
         return member;
     }
 
-    /** All members are gone without a word. */
+    /** Stops all members without a leave message. */
     @Override
     public void close() {
         members.values().forEach(GossipMember::close);

@@ -8,23 +8,18 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.List;
 
-/** Writes the ServiceL2Statuses that speakers of a crowd would write. Any thread. */
+/** Writes the ServiceL2Status objects that gossip-only speakers would write. Thread-safe. */
 public final class CrowdStatuses {
     private final KubernetesClient client;
     private final String namespace;
 
-    /**
-     * Writes nothing yet.
-     *
-     * @param client that may write them
-     * @param namespace the operator's
-     */
+    /** Creates a writer for the operator's namespace. */
     public CrowdStatuses(KubernetesClient client, String namespace) {
         this.client = client;
         this.namespace = namespace;
     }
 
-    /** A Service is announced by a node; nothing happens when that is said already. */
+    /** Records that a node announces a Service. Does nothing if the object exists. */
     public void write(Node node, String serviceNamespace, String service) {
         ServiceL2Status object = new ServiceL2Status();
         object.setMetadata(new ObjectMetaBuilder()

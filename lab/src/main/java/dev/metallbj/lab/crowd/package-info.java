@@ -1,7 +1,8 @@
 /**
- * Nodes of a lab whose speakers only gossip: as many as a segment has addresses for, as agents in this JVM that share one machine.
+ * Lab nodes whose speakers only gossip, as agents in this JVM that share one host.
  *
- * <p>Owns: their machine, their Node and Pod objects, their agents. One thread. Not pure. Must not know: what they would announce.
+ * <p>Owns that host, the Node and Pod objects and the agents. Not thread-safe and not pure. Does not know what the
+ * nodes would announce.
  */
 @NullMarked
 package dev.metallbj.lab.crowd;

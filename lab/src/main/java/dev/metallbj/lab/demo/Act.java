@@ -2,18 +2,18 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Lab;
 
-/** A part of the story with a cluster of its own. */
+/** A part of the demo that runs on its own cluster. */
 sealed interface Act permits ActOne, ActTwo, ActThree, ActFour, BgpAct {
-    /** One line that says what it shows. */
+    /** Returns the heading to print. */
     String title();
 
-    /** The cluster that it needs. */
+    /** Returns the settings of the cluster that this act needs. */
     Lab.Builder cluster();
 
     /**
-     * Plays it, on a cluster that runs and where nothing was done yet. Leaves everything running.
+     * Runs the act on a freshly started cluster, and leaves the cluster running.
      *
-     * @throws StepFailed if a step does not hold, after printing it
+     * @throws StepFailed if a step fails, after the failure has been printed
      */
     void play(Stage stage);
 }

@@ -13,9 +13,9 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.Set;
 
-/** Gossip is wrong about a node, and another machine wants the address: the wire decides. */
+/** Shows split-brain protection when gossip wrongly declares a node dead, and the detection of an IP conflict. */
 final class ActFour implements Act {
-    private static final Duration ALONE = Duration.ofSeconds(6);
+    private static final Duration BLOCKED_TIME = Duration.ofSeconds(6);
 
     private final Story story;
 
@@ -37,7 +37,7 @@ final class ActFour implements Act {
     public void play(Stage stage) {
         try (User user = DnsServer.start(story, stage)) {
             cutGossip(stage, user);
-            pullCableToo(stage, user);
+            unplugNode(stage, user);
             claim(stage, user);
         }
     }
@@ -50,18 +50,18 @@ final class ActFour implements Act {
             long begin = System.nanoTime();
             stage.lab().segment().blockBetweenNodes(home.host(), GossipSetup.PORT);
             stage.showEvent(user.namespace(), user.target().name(), "SplitBrainAvoided");
-            Await.pause(ALONE);
+            Await.pause(BLOCKED_TIME);
             User.Seen seen = user.since(begin);
-            AnswerReport questions = seen.questions();
+            AnswerReport arpReport = seen.questions();
             Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
-            Check.equal("the set of MACs that reply to ARP", Set.of(mac(home)), questions.answerers());
+            Check.equal("the set of MACs that reply to ARP", Set.of(mac(home)), arpReport.answerers());
             return "gossip declared " + home.name() + " dead, but it still replies and keeps the IP; "
-                    + questions.sent() + " ARP requests, no duplicate replies; "
+                    + arpReport.sent() + " ARP requests, no duplicate replies; "
                     + seen.datagrams().sent() + " datagrams, none lost";
         });
     }
 
-    private void pullCableToo(Stage stage, User user) {
+    private void unplugNode(Stage stage, User user) {
         Node home = user.home();
         Segment segment = stage.lab().segment();
         story.step("Also unplug " + home.name() + " from the network", () -> {
@@ -77,13 +77,13 @@ final class ActFour implements Act {
 
     private void claim(Stage stage, User user) {
         story.step("Another host on the segment claims " + user.target().ip(), () -> {
-            Client stranger = stage.lab().addClient("stranger", 1);
-            story.say("sending a gratuitous ARP reply from " + stranger.mac());
-            stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(
-                    stranger.mac(), IpAddress.parse(user.target().ip()), mac(user.home())));
+            Client otherHost = stage.lab().addClient("other-host", 1);
+            story.say("sending a gratuitous ARP reply from " + otherHost.mac());
+            otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(
+                    otherHost.mac(), IpAddress.parse(user.target().ip()), mac(user.home())));
             String note = stage.showEvent(user.namespace(), user.target().name(), "AddressConflict")
                     .getNote();
-            Check.that(note.contains(stranger.mac().toString()), "an Event that contains " + stranger.mac(), note);
+            Check.that(note.contains(otherHost.mac().toString()), "an Event that contains " + otherHost.mac(), note);
             user.awaitAnswersFrom(user.home());
             return user.target().ip() + " stays on " + user.home().name()
                     + ", and the Event reports the other host's MAC";

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
-/** A home cluster: every Service of type LoadBalancer is ours, and a planned move between nodes. */
+/** Shows a home cluster in which all LoadBalancer Services are handled, and a planned move between nodes. */
 final class ActOne implements Act {
-    /** The operator's namespace, as the set's author has it. */
+    /** The operator's namespace in the home-cluster manifests. */
     static final String OPERATOR = "metallb";
 
-    private static final String USERS = "default";
+    private static final String APP_NAMESPACE = "default";
     private static final String WEB = "web-service";
     private static final String DATABASE = "database";
     private static final String POOL = "primary";
-    // A line is read a moment after it was written.
-    private static final Duration LOG_LIMIT = Duration.ofSeconds(2);
-    private static final Duration CONFIGURATION_LIMIT = Duration.ofSeconds(10);
+    // A log line can be read only shortly after it was written.
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(10);
 
     private final Story story;
 
@@ -49,12 +49,12 @@ final class ActOne implements Act {
             new GratuitousBurst(story).check(wire, visits.getFirst());
             checkFullAdvertisement(stage, services);
         }
-        new PlannedMove(story, stage).play(USERS, web(stage));
+        new PlannedMove(story, stage).play(APP_NAMESPACE, web(stage));
     }
 
-    /** The Service that people look at. */
+    /** Waits until the web Service has an IP, and returns it. */
     Visit.Target web(Stage stage) {
-        return stage.awaitAddress(USERS, WEB);
+        return stage.awaitAddress(APP_NAMESPACE, WEB);
     }
 
     private void start(Stage stage) {
@@ -63,10 +63,10 @@ final class ActOne implements Act {
             stage.awaitReady();
             stage.apply("home-cluster/ipaddresspool.yaml", OPERATOR);
             stage.apply("home-cluster/l2advertisement-minimal.yaml", OPERATOR);
-            stage.apply("home-cluster/services.yaml", USERS);
+            stage.apply("home-cluster/services.yaml", APP_NAMESPACE);
             Lab lab = stage.lab();
-            stage.setEndpoints(USERS, WEB, lab.node("node-a"), lab.node("node-b"));
-            stage.setEndpoints(USERS, DATABASE, lab.node("node-c"));
+            stage.setEndpoints(APP_NAMESPACE, WEB, lab.node("node-a"), lab.node("node-b"));
+            stage.setEndpoints(APP_NAMESPACE, DATABASE, lab.node("node-c"));
             return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
@@ -74,7 +74,7 @@ final class ActOne implements Act {
     private List<Visit.Target> checkAddresses(Stage stage) {
         return story.step(
                 "Both Services get an IP from the pool",
-                () -> List.of(web(stage), stage.awaitAddress(USERS, DATABASE)),
+                () -> List.of(web(stage), stage.awaitAddress(APP_NAMESPACE, DATABASE)),
                 services -> services.stream()
                         .map(service -> service.name() + " has " + service.ip())
                         .collect(Collectors.joining(", ")));
@@ -91,11 +91,11 @@ final class ActOne implements Act {
                 visits -> "one node per IP replies to ARP and serves TCP; the neighbor table and logs agree");
     }
 
-    /** The speaker that answers says so, in the words that users search for, and no other does. */
+    /** Checks that exactly the speaker that replies has logged {@code serviceAnnounced}, which users search for. */
     private static void expectLogged(Stage stage, Visit visit) {
         String ip = visit.target().ip();
         Check.await(
-                LOG_LIMIT,
+                LOG_TIMEOUT,
                 "a serviceAnnounced log entry for " + ip + " only on " + visit.node(),
                 () -> stage.lab().nodes().stream()
                         .filter(node -> hasLogged(stage.speaker(node), ip))
@@ -123,8 +123,8 @@ final class ActOne implements Act {
             expect(controller, "metallb_allocator_addresses_total" + pool, 255);
             expect(controller, "metallb_allocator_addresses_in_use_total" + pool, 2);
             String ip = "{ip=\"" + web.target().ip() + "\"}";
-            double answers = speaker.value("metallb_layer2_responses_sent" + ip).orElse(0);
-            Check.that(answers >= 1, "at least one ARP reply counted for " + ip, answers);
+            double replies = speaker.value("metallb_layer2_responses_sent" + ip).orElse(0);
+            Check.that(replies >= 1, "at least one ARP reply counted for " + ip, replies);
             return "255 addresses in the pool, 2 in use; " + web.node().name() + " counts its ARP replies";
         });
     }
@@ -138,7 +138,7 @@ final class ActOne implements Act {
             List<Double> before = updates(stage);
             stage.apply("home-cluster/l2advertisement-full.yaml", OPERATOR);
             Check.await(
-                    CONFIGURATION_LIMIT,
+                    CONFIGURATION_TIMEOUT,
                     "every speaker receives the update",
                     () -> updates(stage),
                     now -> allHigher(now, before));

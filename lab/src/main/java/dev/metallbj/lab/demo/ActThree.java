@@ -2,7 +2,7 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Lab;
 
-/** Nodes die and are taken out of service, while a client uses a Service without rest. */
+/** Shows node failures and node maintenance while a client continuously uses a Service. */
 final class ActThree implements Act {
     private final Story story;
 

@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** One load-balancer controller among others: only Services with our class, on the one interface that is meant. */
+/**
+ * Shows coexistence with another load balancer: only Services of our class are announced, on the selected interface.
+ */
 final class ActTwo implements Act {
-    private static final String OPERATOR = "metallb-system";
-    private static final String USERS = "envoy-gateway-system";
+    private static final String OPERATOR_NAMESPACE = "metallb-system";
+    private static final String APP_NAMESPACE = "envoy-gateway-system";
     private static final String GATEWAY = "envoy-envoy-gateway-system-eg";
     private static final String OTHER = "someone-elses";
     private static final String GATEWAY_IP = "203.0.113.10";
@@ -29,44 +31,44 @@ final class ActTwo implements Act {
 
     @Override
     public String title() {
-        return "ACT 2  Envoy Gateway alongside another load balancer: namespace " + OPERATOR + ", --lb-class";
+        return "ACT 2  Envoy Gateway alongside another load balancer: namespace " + OPERATOR_NAMESPACE + ", --lb-class";
     }
 
     @Override
     public Lab.Builder cluster() {
-        return Lab.builder().nodes(3).interfaces(INTERFACE, "ens4").namespace(OPERATOR);
+        return Lab.builder().nodes(3).interfaces(INTERFACE, "ens4").namespace(OPERATOR_NAMESPACE);
     }
 
     @Override
     public void play(Stage stage) {
-        String before = prepareOthers(stage);
+        String before = createOtherService(stage);
         try (Wire wire = Wire.onBridge(stage.lab().segment(), "arp")) {
             start(stage);
             Visit.Target gateway = checkAddress(stage);
             checkAnnouncement(stage, gateway, wire);
         }
-        checkOthersAreUntouched(stage, before);
+        checkOtherServiceIsUnchanged(stage, before);
     }
 
-    /** Another controller's Service, complete with status and endpoints, exists before our programs do. */
-    private String prepareOthers(Stage stage) {
+    /** Creates another controller's Service, with status and endpoints, before the components start. */
+    private String createOtherService(Stage stage) {
         return story.step(
                 "Create a Service without a class, to which another controller has assigned " + OTHER_IP,
                 () -> {
-                    stage.lab().apiServer().manifests().createNamespace(USERS);
-                    stage.apply("envoy-gateway/service-other-controller.yaml", USERS);
-                    writeStatusOfOthers(stage);
-                    stage.setEndpoints(USERS, OTHER, stage.lab().node("node-a"));
-                    return jsonOfOthers(stage);
+                    stage.lab().apiServer().manifests().createNamespace(APP_NAMESPACE);
+                    stage.apply("envoy-gateway/service-other-controller.yaml", APP_NAMESPACE);
+                    writeOtherStatus(stage);
+                    stage.setEndpoints(APP_NAMESPACE, OTHER, stage.lab().node("node-a"));
+                    return otherServiceJson(stage);
                 },
                 json -> "resourceVersion " + resourceVersion(stage) + ", " + json.length() + " bytes of JSON");
     }
 
-    private static void writeStatusOfOthers(Stage stage) {
+    private static void writeOtherStatus(Stage stage) {
         stage.lab()
                 .kubernetes()
                 .services()
-                .inNamespace(USERS)
+                .inNamespace(APP_NAMESPACE)
                 .withName(OTHER)
                 .editStatus(service -> new ServiceBuilder(service)
                         .editOrNewStatus()
@@ -79,15 +81,15 @@ final class ActTwo implements Act {
                         .build());
     }
 
-    private static String jsonOfOthers(Stage stage) {
-        return stage.lab().kubernetes().raw("/api/v1/namespaces/" + USERS + "/services/" + OTHER);
+    private static String otherServiceJson(Stage stage) {
+        return stage.lab().kubernetes().raw("/api/v1/namespaces/" + APP_NAMESPACE + "/services/" + OTHER);
     }
 
     private static String resourceVersion(Stage stage) {
         return stage.lab()
                 .kubernetes()
                 .services()
-                .inNamespace(USERS)
+                .inNamespace(APP_NAMESPACE)
                 .withName(OTHER)
                 .require()
                 .getMetadata()
@@ -98,10 +100,10 @@ final class ActTwo implements Act {
         story.step("Start the components with --lb-class=metallb, and apply the envoy-gateway manifests", () -> {
             stage.startPrograms("--lb-class=metallb");
             stage.awaitReady();
-            stage.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR);
-            stage.apply("envoy-gateway/l2advertisement.yaml", OPERATOR);
-            stage.apply("envoy-gateway/service.yaml", USERS);
-            stage.setEndpoints(USERS, GATEWAY, stage.lab().node("node-b"));
+            stage.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR_NAMESPACE);
+            stage.apply("envoy-gateway/l2advertisement.yaml", OPERATOR_NAMESPACE);
+            stage.apply("envoy-gateway/service.yaml", APP_NAMESPACE);
+            stage.setEndpoints(APP_NAMESPACE, GATEWAY, stage.lab().node("node-b"));
             return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
@@ -110,14 +112,14 @@ final class ActTwo implements Act {
         return story.step(
                 "The gateway gets the IP that it requests",
                 () -> {
-                    Visit.Target gateway = stage.awaitAddress(USERS, GATEWAY);
+                    Visit.Target gateway = stage.awaitAddress(APP_NAMESPACE, GATEWAY);
                     Check.equal("the IP of " + GATEWAY, GATEWAY_IP, gateway.ip());
                     return gateway;
                 },
                 gateway -> gateway.name() + " has " + gateway.ip());
     }
 
-    /** Each node has two interfaces on the segment, so that an answer on the wrong one would be a second answer. */
+    /** Each node has two interfaces on the segment, so a reply on the wrong one would show up as a duplicate. */
     private void checkAnnouncement(Stage stage, Visit.Target gateway, Wire wire) {
         story.step("The gateway is reachable and is announced only on " + INTERFACE + ", not on ens4", () -> {
             Visit visit = stage.visit(List.of(gateway)).getFirst();
@@ -131,10 +133,10 @@ final class ActTwo implements Act {
         });
     }
 
-    private void checkOthersAreUntouched(Stage stage, String before) {
+    private void checkOtherServiceIsUnchanged(Stage stage, String before) {
         story.step("The other controller's Service is unchanged", () -> {
             stage.visitor().expectSilence(OTHER_IP);
-            Check.equal("the JSON of " + OTHER, before, jsonOfOthers(stage));
+            Check.equal("the JSON of " + OTHER, before, otherServiceJson(stage));
             return "identical JSON, resourceVersion " + resourceVersion(stage) + "; no ARP reply for " + OTHER_IP;
         });
     }

@@ -11,9 +11,9 @@ import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.Set;
 
-/** A real router spreads one address over three nodes; one is cordoned, one loses its cable. */
+/** Shows a real router that balances one IP over three nodes, of which one is cordoned and one is unplugged. */
 final class BgpAct implements Act {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Story story;
 
@@ -48,7 +48,7 @@ final class BgpAct implements Act {
             objects.apply(
                     "BGPPeer", router.toString(), "myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
             story.say(stage.speaker(lab.node("node-a"))
-                    .awaitLog(line -> line.event().equals("sessionRefused"), PATIENCE)
+                    .awaitLog(line -> line.event().equals("sessionRefused"), TIMEOUT)
                     .message());
             return "the speaker reports the error and a suggested fix";
         });
@@ -56,7 +56,7 @@ final class BgpAct implements Act {
             objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
             objects.peer(router, "bfdProfile: fast");
             awaitNodes(client, 3);
-            Check.await(PATIENCE, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
+            Check.await(TIMEOUT, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
             story.say("on the router: ip route show " + IP);
             story.say(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
             return "client flows per node: " + client.during(IP, PORT, () -> {}).flowsByNode();
@@ -86,6 +86,6 @@ final class BgpAct implements Act {
 
     private static void awaitNodes(RoutedClient client, int count) {
         Check.await(
-                PATIENCE, count + " responding nodes", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
+                TIMEOUT, count + " responding nodes", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
     }
 }

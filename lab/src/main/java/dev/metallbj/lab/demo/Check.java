@@ -6,33 +6,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** What a step checks with. All throw {@link StepFailed}. */
+/** Assertions for demo steps. Each throws {@link StepFailed}. */
 public final class Check {
     private Check() {}
 
-    /** Something holds now. */
+    /** Checks a condition, and reports {@code expected} and {@code seen} if it is false. */
     public static void that(boolean holds, String expected, Object seen) {
         if (!holds) {
             throw new StepFailed(expected, seen.toString());
         }
     }
 
-    /** Two values are equal. */
+    /** Checks that two values are equal. */
     public static void equal(String what, Object expected, Object seen) {
         that(expected.equals(seen), what + " is " + expected, seen);
     }
 
     /**
-     * Something comes to hold.
+     * Waits until a condition holds.
      *
-     * @param look is called again and again, and must not throw
-     * @return what was seen when it held
+     * @param current is polled for the current value, and must not throw
+     * @return the value that satisfied the condition
      */
-    public static <T> T await(Duration limit, String expected, Supplier<T> look, Predicate<T> holds) {
-        AtomicReference<T> seen = new AtomicReference<>(look.get());
+    public static <T> T await(Duration limit, String expected, Supplier<T> current, Predicate<T> holds) {
+        AtomicReference<T> seen = new AtomicReference<>(current.get());
         boolean held = holds.test(seen.get())
                 || Await.until(limit, () -> {
-                    seen.set(look.get());
+                    seen.set(current.get());
                     return holds.test(seen.get());
                 });
         that(held, expected + " within " + Durations.seconds(limit), seen.get());

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The demo: plays all acts and checks every step.
+ * Implements {@code make demo}: runs all acts and verifies every step.
  *
- * <p>With {@code --keep} the cluster of act 1 goes on until Enter. Exit codes: 0 every step held, 1 one did not, 2 it cannot run here, or a
- * wrong argument; on Ctrl-C 130. Nothing is left on the machine in any case.
+ * <p>With {@code --keep}, the cluster of act 1 keeps running until Enter is pressed. Exits with 0 on success, 1 if a
+ * step failed, 2 for a missing prerequisite or an invalid argument, and 130 on Ctrl-C. Always cleans up.
  */
 public final class Demo {
     private static final String KEEP = "--keep";
@@ -28,20 +28,20 @@ public final class Demo {
     }
 
     /**
-     * Plays the demo and ends the JVM.
+     * Runs the demo and exits.
      *
-     * @param args nothing, {@code --keep}, or {@code --bgp} for the act with a router alone
+     * @param args empty, {@code --keep}, or {@code --bgp} to run only the BGP act
      */
     public static void main(String[] args) {
         System.exit(run(List.of(args)));
     }
 
     private static int run(List<String> args) {
-        Optional<String> obstacle = unknownArgument(args)
+        Optional<String> problem = unknownArgument(args)
                 .or(Demo::missing)
                 .or(() -> args.contains(BGP) ? Router.unavailable() : Optional.empty());
-        if (obstacle.isPresent()) {
-            System.err.println("demo: " + obstacle.get());
+        if (problem.isPresent()) {
+            System.err.println("demo: " + problem.get());
             return 2;
         }
         return new Demo(Screen.onStandardOutput(), args.contains(KEEP)).play(args.contains(BGP));
@@ -54,7 +54,7 @@ public final class Demo {
                 .map(arg -> "unknown argument \"" + arg + "\"; the options are " + KEEP + " and " + BGP);
     }
 
-    /** Why the demo cannot run here. */
+    /** Returns the reason why the demo cannot run on this machine, if any. */
     static Optional<String> missing() {
         return Requirements.check()
                 .map(reason -> "cannot run on this machine: " + reason)
@@ -105,7 +105,7 @@ public final class Demo {
         }
     }
 
-    /** From a new cluster to its end. */
+    /** Starts the act's cluster, runs the act and removes the cluster. */
     private void play(Act act) {
         try (Stage stage = open(act)) {
             play(act, stage);

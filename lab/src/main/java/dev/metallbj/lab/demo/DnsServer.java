@@ -2,12 +2,11 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.node.Node;
 
-/** The Service of {@code lab/manifests/dns-server}, and a client that uses it from then on. */
+/** Sets up the Service in {@code lab/manifests/dns-server} and a client that uses it continuously. */
 final class DnsServer {
-    /** The operator's namespace. */
     static final String OPERATOR = "metallb-system";
 
-    private static final String USERS = "default";
+    private static final String APP_NAMESPACE = "default";
     private static final String DNS = "dns";
 
     private final Story story;
@@ -16,11 +15,11 @@ final class DnsServer {
         this.story = story;
     }
 
-    /** Two steps: everything starts, and the Service is announced. */
+    /** Starts the components and waits until the Service is announced, as two demo steps. */
     static User start(Story story, Stage stage) {
         DnsServer server = new DnsServer(story);
         server.start(stage);
-        return new User(stage, USERS, server.visit(stage));
+        return new User(stage, APP_NAMESPACE, server.visit(stage));
     }
 
     private void start(Stage stage) {
@@ -28,8 +27,8 @@ final class DnsServer {
             stage.startPrograms();
             stage.apply("dns-server/ipaddresspool.yaml", OPERATOR);
             stage.apply("dns-server/l2advertisement.yaml", OPERATOR);
-            stage.apply("dns-server/service.yaml", USERS);
-            stage.setEndpoints(USERS, DNS, stage.lab().nodes().toArray(Node[]::new));
+            stage.apply("dns-server/service.yaml", APP_NAMESPACE);
+            stage.setEndpoints(APP_NAMESPACE, DNS, stage.lab().nodes().toArray(Node[]::new));
             stage.awaitReady();
             return "all components are ready; each speaker reports "
                     + stage.lab().nodes().size() + " live members";
@@ -40,7 +39,7 @@ final class DnsServer {
         return story.step(
                 "One of the three speakers announces Service " + DNS,
                 () -> {
-                    Visit.Target dns = stage.awaitAddress(USERS, DNS);
+                    Visit.Target dns = stage.awaitAddress(APP_NAMESPACE, DNS);
                     return stage.visitUdp(dns);
                 },
                 visit ->

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How a node tells all hosts on the segment that it has an address now (behaviour 6.2). */
+/** Shows the gratuitous ARP burst that a node sends when it starts to announce an IP (behaviour 6.2). */
 final class GratuitousBurst {
     private static final int ROUNDS = 5;
     // The rounds last 4.4 s.
-    private static final Duration LIMIT = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final Story story;
 
@@ -21,15 +21,15 @@ final class GratuitousBurst {
     }
 
     /**
-     * Shows the burst of the address that was visited, and checks it.
+     * Prints and verifies the burst for the visited IP.
      *
-     * @param wire a capture that began before the address was announced
+     * @param wire a capture that started before the IP was announced
      */
     void check(Wire wire, Visit visit) {
         String ip = visit.target().ip();
         story.step("Gratuitous ARP for " + ip + ", captured on the client's interface", () -> {
             List<GratuitousArp> frames = Check.await(
-                    LIMIT,
+                    TIMEOUT,
                     ROUNDS + " gratuitous ARP requests and replies for " + ip,
                     () -> frames(wire, ip),
                     seen -> count(seen, Form.REQUEST) >= ROUNDS && count(seen, Form.REPLY) >= ROUNDS);

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Durations, how often each was seen: a line for every 50 ms in which there is one. */
+/** A histogram of durations in 50 ms buckets. Empty buckets are omitted. */
 final class Histogram {
     private static final long BUCKET_MILLIS = 50;
 
     private final List<Duration> durations;
 
-    /** @param durations at least one */
+    /** Creates the histogram of at least one duration. */
     Histogram(List<Duration> durations) {
         this.durations = durations.stream().sorted().toList();
     }
@@ -20,7 +20,7 @@ final class Histogram {
         return durations.getFirst();
     }
 
-    /** Of an even number the lower one. */
+    /** Returns the median, which is the lower middle value for an even count. */
     Duration median() {
         return durations.get((durations.size() - 1) / 2);
     }
@@ -29,7 +29,6 @@ final class Histogram {
         return durations.getLast();
     }
 
-    /** As a table. */
     Table table() {
         TreeMap<Long, Integer> counts = new TreeMap<>();
         durations.forEach(duration -> counts.merge(duration.toMillis() / BUCKET_MILLIS, 1, Integer::sum));
@@ -40,7 +39,6 @@ final class Histogram {
         return table;
     }
 
-    /** Shortest, median, longest. */
     @Override
     public String toString() {
         List<String> parts = new ArrayList<>();

@@ -2,7 +2,10 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.demo.Screen.Style;
 
-/** Ctrl-C while something is shown: from then on steps fail because everything is being removed, which nobody wants to read. Until closed. */
+/**
+ * Silences the screen on Ctrl-C, because the cleanup makes the running steps fail with irrelevant errors. Active until
+ * closed.
+ */
 public final class Interruption implements AutoCloseable {
     private final Thread hook;
 
@@ -16,7 +19,7 @@ public final class Interruption implements AutoCloseable {
                 "interrupted");
     }
 
-    /** Silences this screen when the JVM is told to end, after a line that says so. */
+    /** Registers a shutdown hook that prints one line and then silences the screen. */
     public static Interruption silences(Screen screen) {
         Interruption interruption = new Interruption(screen);
         Runtime.getRuntime().addShutdownHook(interruption.hook);
@@ -28,7 +31,7 @@ public final class Interruption implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // It runs already.
+            // The JVM is already shutting down.
         }
     }
 }

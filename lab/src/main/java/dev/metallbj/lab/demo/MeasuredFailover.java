@@ -20,11 +20,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The announcing node loses its cable once, and everything is shown that happens until another one answers: by the wire, the log and the client. */
+/**
+ * Unplugs the announcing node once, and prints a timeline of the failover from the capture, the logs and the client.
+ */
 final class MeasuredFailover {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    /** So that a datagram from before the fault is among those looked at. */
-    private static final Duration BEFORE = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Includes the last datagram from before the failure in the report. */
+    private static final Duration LOOKBACK = Duration.ofMillis(50);
 
     private final Story story;
     private final Stage stage;
@@ -40,7 +42,7 @@ final class MeasuredFailover {
         this.home = user.home();
     }
 
-    /** Pulls it, and plugs it in again; does not wait until that node answers again. */
+    /** Unplugs the node and reconnects it, without waiting for it to rejoin. */
     Failover play() {
         return story.step(
                 "Unplug " + home.name() + " while a client sends a datagram every 5 ms",
@@ -64,11 +66,11 @@ final class MeasuredFailover {
             long fault = System.nanoTime();
             home.host().unplug();
             Node successor = user.awaitAnswersFromOther(stage, home);
-            Outage outage = user.since(fault - BEFORE.toNanos())
+            Outage outage = user.since(fault - LOOKBACK.toNanos())
                     .datagrams()
                     .longestOutage()
                     .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
-            LogLine gone = stage.speaker(successor).awaitLog(line -> saysThatHomeIsGone(line, time), LIMIT);
+            LogLine gone = stage.speaker(successor).awaitLog(line -> declaresHomeDead(line, time), TIMEOUT);
             long decided = fault
                     + Duration.between(time, Instant.parse(gone.field("ts"))).toNanos();
             return failover(successor, outage, decided, wire);
@@ -77,7 +79,7 @@ final class MeasuredFailover {
         }
     }
 
-    private boolean saysThatHomeIsGone(LogLine line, Instant since) {
+    private boolean declaresHomeDead(LogLine line, Instant since) {
         return line.tellsDeathOf(home.name()) && Instant.parse(line.field("ts")).isAfter(since);
     }
 
@@ -94,7 +96,7 @@ final class MeasuredFailover {
                 frame -> gossip.messages(frame).stream()
                         .anyMatch(message -> message instanceof Message.Suspect suspect
                                 && suspect.node().equals(from)));
-        long asked = first(wire, zero, "an ARP probe to " + from, sentByNext.and(this::asksHome));
+        long probed = first(wire, zero, "an ARP probe to " + from, sentByNext.and(this::probesHome));
         long claimed = first(wire, zero, "gratuitous ARP from " + to, sentByNext.and(GratuitousArp.about(ip)));
         return new Failover(
                 ip,
@@ -103,7 +105,7 @@ final class MeasuredFailover {
                 List.of(
                         new Moment(0, "last response before " + from + " is unplugged"),
                         moment(suspected - zero, "gossip: " + from + " is suspected"),
-                        moment(asked - zero, "ARP: " + to + " probes " + from + " for " + ip),
+                        moment(probed - zero, "ARP: " + to + " probes " + from + " for " + ip),
                         moment(decided - zero, "gossip: " + from + " declared dead, " + to + " takes over"),
                         moment(claimed - zero, "gratuitous ARP: " + to + " announces " + ip),
                         moment(outage.duration().toNanos(), to + " responds to the client")));
@@ -113,15 +115,15 @@ final class MeasuredFailover {
         return new Moment((int) Math.round(nanos / 1e6), what);
     }
 
-    /** When the first such frame passed after a moment. */
+    /** Returns the time of the first matching frame after {@code after}. */
     private static long first(Wire wire, long after, String what, Predicate<Frame> wanted) {
         Predicate<Frame> later = frame -> frame.nanoTime() - after > 0;
-        return wire.await(later.and(wanted), LIMIT)
+        return wire.await(later.and(wanted), TIMEOUT)
                 .orElseThrow(() -> new StepFailed(what + " in the packet capture", "none"))
                 .nanoTime();
     }
 
-    private boolean asksHome(Frame frame) {
+    private boolean probesHome(Frame frame) {
         return frame.destination().equals(mac(home))
                 && frame.arp()
                         .filter(arp -> arp.operation() == ArpView.REQUEST

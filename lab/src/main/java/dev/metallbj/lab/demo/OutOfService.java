@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A node is taken out of service on purpose: no datagram may be lost for that. */
+/** Shows planned node maintenance, during which no datagram may be lost. */
 final class OutOfService {
-    /** For whatever a move still causes afterwards. */
-    private static final Duration AFTERWARDS = Duration.ofMillis(1_500);
+    /** Covers the delayed effects of a move. */
+    private static final Duration SETTLE_TIME = Duration.ofMillis(1_500);
 
-    private static final Duration STAND_IN = Duration.ofSeconds(10);
+    private static final Duration STAND_IN_TIMEOUT = Duration.ofSeconds(10);
 
     private final Story story;
     private final Stage stage;
@@ -26,7 +26,7 @@ final class OutOfService {
         this.user = user;
     }
 
-    /** The speaker of the announcing node is replaced, as at an update. */
+    /** Replaces the announcing node's speaker, as in a rolling update. */
     void replaceSpeaker() {
         Node home = user.home();
         user.bringHome(stage);
@@ -36,13 +36,13 @@ final class OutOfService {
             home.endSpeakerPod(DnsServer.OPERATOR);
             Check.equal("the speaker's exit code", 0, stage.speaker(home).stop());
             LogLine line = Check.await(
-                            STAND_IN, "a standIn log entry from another speaker", this::standIn, Optional::isPresent)
+                            STAND_IN_TIMEOUT, "a standIn log entry from another speaker", this::standIn, Optional::isPresent)
                     .orElseThrow();
             story.say(line.text());
-            Await.pause(AFTERWARDS);
+            Await.pause(SETTLE_TIME);
             stage.startSpeaker(home);
             stage.awaitMembers();
-            String seen = nothingLost(begin);
+            String seen = checkNoLoss(begin);
             Check.equal(
                     "the list of nodes that responded to datagrams",
                     List.of(home.name()),
@@ -61,7 +61,7 @@ final class OutOfService {
                 .findFirst();
     }
 
-    /** What {@code kubectl drain} does, with a speaker that goes on, as Pods of a DaemonSet do; then the node is switched off. */
+    /** Drains the node like {@code kubectl drain}, which leaves DaemonSet Pods running, and then powers it off. */
     void drain() {
         Node home = user.home();
         story.step("Drain " + home.name() + ": the node is cordoned and its Pods move to other nodes", () -> {
@@ -75,20 +75,20 @@ final class OutOfService {
                             .filter(node -> !node.equals(home))
                             .toArray(Node[]::new));
             Node other = user.awaitAnswersFromOther(stage, home);
-            return user.target().ip() + " moved to " + other.name() + "; " + nothingLost(begin);
+            return user.target().ip() + " moved to " + other.name() + "; " + checkNoLoss(begin);
         });
         story.step("Power off " + home.name(), () -> {
             long begin = System.nanoTime();
             home.host().unplug();
-            String seen = nothingLost(begin);
+            String seen = checkNoLoss(begin);
             home.host().plugIn();
             return seen;
         });
     }
 
-    /** Waits for what may come, and checks what the client saw. */
-    private String nothingLost(long begin) {
-        Await.pause(AFTERWARDS);
+    /** Waits for delayed effects, checks that no datagram was lost, and returns a summary. */
+    private String checkNoLoss(long begin) {
+        Await.pause(SETTLE_TIME);
         User.Seen seen = user.since(begin);
         Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
         Doubled doubled = seen.questions().doubled();

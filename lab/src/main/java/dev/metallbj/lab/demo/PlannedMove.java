@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A node is taken out of service by its label, and put back, while the client goes on using a Service. */
+/** Excludes a node from load balancing with a label and includes it again, while a client uses a Service. */
 final class PlannedMove {
-    /** A node that has it announces nothing (well-known label of Kubernetes). */
+    /** The well-known Kubernetes label that stops a node from announcing. */
     static final String LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
 
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final int ANSWERS_AFTERWARDS = 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int CONNECTIONS_AFTER_MOVE = 20;
 
     private final Story story;
     private final Stage stage;
@@ -27,11 +27,7 @@ final class PlannedMove {
         this.stage = stage;
     }
 
-    /**
-     * Moves it away and back.
-     *
-     * @param namespace of the Service
-     */
+    /** Moves the Service's IP to another node and back. */
     void play(String namespace, Visit.Target service) {
         Visit before = stage.visitor().visit(service);
         Node home = before.node();
@@ -53,7 +49,7 @@ final class PlannedMove {
         });
     }
 
-    /** Does what makes an address move and watches the client until it has followed. */
+    /** Triggers a move, and waits until the client's traffic has followed it. */
     private Visit move(Visit before, Runnable cause) {
         try (Wire wire = stage.lab().client().capture("arp");
                 Traffic traffic = Traffic.start(stage.visitor(), before.target())) {
@@ -78,16 +74,16 @@ final class PlannedMove {
 
     private static Frame awaitClaim(Wire wire, Visit before) {
         String ip = before.target().ip();
-        return wire.await(GratuitousArp.about(ip).and(frame -> !frame.source().equals(before.mac())), LIMIT)
+        return wire.await(GratuitousArp.about(ip).and(frame -> !frame.source().equals(before.mac())), TIMEOUT)
                 .orElseThrow(() -> new StepFailed(
-                        "gratuitous ARP for " + ip + " from another node within " + Durations.seconds(LIMIT),
+                        "gratuitous ARP for " + ip + " from another node within " + Durations.seconds(TIMEOUT),
                         wire.frames().toString()));
     }
 
-    /** The first connection that another node answers. */
+    /** Waits for the first connection that another node serves. */
     private static Answer awaitAnother(Traffic traffic, Node old) {
         return Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         "a response from a node other than " + old.name(),
                         () -> traffic.answers().stream()
                                 .filter(answer -> !answer.from().equals(old.name()))
@@ -96,14 +92,14 @@ final class PlannedMove {
                 .orElseThrow();
     }
 
-    /** No connection failed, before, during and after the move. */
+    /** Checks that no connection failed before, during or after the move. */
     private void expectNoneFailed(Traffic traffic) {
         int atMove = traffic.answers().size();
         List<Answer> answers = Check.await(
-                LIMIT,
-                ANSWERS_AFTERWARDS + " more connections",
+                TIMEOUT,
+                CONNECTIONS_AFTER_MOVE + " more connections",
                 traffic::answers,
-                all -> all.size() >= atMove + ANSWERS_AFTERWARDS);
+                all -> all.size() >= atMove + CONNECTIONS_AFTER_MOVE);
         Set<String> names = stage.lab().nodes().stream().map(Node::name).collect(Collectors.toSet());
         List<Answer> failed = answers.stream()
                 .filter(answer -> !names.contains(answer.from()))

@@ -12,7 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
-/** A stage that goes on after the story, for a person to play with, and the commands for it. One thread. */
+/** Keeps a cluster running after the demo, and prints commands for exploring it. Not thread-safe. */
 final class Playground {
     private static final InetSocketAddress STATUS_PAGE =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Program.STATUS_PAGE_PORT);
@@ -25,14 +25,14 @@ final class Playground {
         this.stage = stage;
     }
 
-    /** Prints the commands and waits for Enter, or the end of standard input. */
+    /** Prints the commands, and waits for Enter or the end of standard input. */
     void open(Visit.Target service) {
         story.remark("");
         story.remark("The cluster from act 1 is still running. Try these commands as root in another terminal:");
         kubernetes(service);
-        faults(service);
+        printFaultCommands(service);
         client(service);
-        programs();
+        printLogCommands();
         try (Relay page = Relay.start(stage.lab().segment().namespace(), STATUS_PAGE)) {
             heading("Watch the changes live on the status page, in a browser on this machine");
             command("http://localhost:" + page.port());
@@ -45,9 +45,9 @@ final class Playground {
     }
 
     private void kubernetes(Visit.Target service) {
-        Path folder = Binaries.find().kubectl().getParent();
+        Path directory = Binaries.find().kubectl().getParent();
         heading("Inspect the cluster");
-        command("export KUBECONFIG=" + stage.lab().apiServer().kubeconfig() + " PATH=" + folder + ":$PATH");
+        command("export KUBECONFIG=" + stage.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
         command("kubectl get services");
         command("kubectl -n " + ActOne.OPERATOR + " get ipaddresspools,l2advertisements");
         command("kubectl describe service " + service.name());
@@ -62,8 +62,8 @@ final class Playground {
         command(label + "-");
     }
 
-    /** Each is undone by the second command of its line, or by the next demo. */
-    private void faults(Visit.Target service) {
+    /** Prints commands that cause faults. Each is undone by the command after it, or lasts until the demo ends. */
+    private void printFaultCommands(Visit.Target service) {
         Node node = stage.visitor().visit(service).node();
         String cable = "ip -n " + stage.lab().segment().namespace().name() + " link set "
                 + node.host().port().bridgePort();
@@ -91,7 +91,7 @@ final class Playground {
         }
     }
 
-    /** Prints the name of the node that answers. Every machine with bash can do it without curl. */
+    /** Returns a command that prints the name of the serving node. Falls back to bash if curl is missing. */
     private static String connect(Visit.Target service) {
         String place = service.ip() + ":" + service.port();
         return Commands.find("curl").isPresent()
@@ -100,9 +100,9 @@ final class Playground {
                         + "; printf \"GET / HTTP/1.0\\r\\n\\r\\n\" >&3; cat <&3'";
     }
 
-    private void programs() {
+    private void printLogCommands() {
         heading("View logs and metrics");
-        Path logs = stage.lab().run().folder();
+        Path logs = stage.lab().run().directory();
         command("tail -f " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
         Node node = stage.lab().nodes().getFirst();
         String scrape = "http://127.0.0.1:" + Program.METRICS_PORT + "/metrics";
@@ -128,7 +128,7 @@ final class Playground {
                 next = System.in.read();
             } while (next >= 0 && next != '\n');
         } catch (IOException e) {
-            // As good as the end of it.
+            // Treat a read error like the end of the input.
         }
     }
 }

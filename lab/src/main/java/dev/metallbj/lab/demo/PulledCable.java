@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The announcing node loses its cable, again and again, and the client is without an answer for a moment. */
+/** Repeatedly unplugs the announcing node, and shows the client's outages. */
 final class PulledCable {
-    private static final int TIMES = 10;
-    /** A machine that does other things as well may need several times of what is normal. */
+    private static final int RUNS = 10;
+    /** Generous, because a busy machine can take several times the normal failover time. */
     private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(2);
 
-    private static final Duration LOG_LIMIT = Duration.ofSeconds(10);
+    private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
 
     private final Story story;
     private final Stage stage;
@@ -28,7 +28,7 @@ final class PulledCable {
         this.user = user;
     }
 
-    /** Pulls it, and shows what the new owner says about it. */
+    /** Runs the failovers, and shows the log entry and the Event of the new owner. */
     void play() {
         Node successor = pull();
         showLogAndEvent(successor);
@@ -37,14 +37,14 @@ final class PulledCable {
     private Node pull() {
         Node home = user.home();
         return story.step(
-                "Unplug and reconnect " + home.name() + " " + TIMES
+                "Unplug and reconnect " + home.name() + " " + RUNS
                         + " times while a client sends a datagram every 5 ms",
                 () -> {
                     story.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     stage.showHome(user.namespace(), user.target().name(), home);
                     List<Duration> outages = new ArrayList<>();
                     Node successor = home;
-                    for (int i = 0; i < TIMES; i++) {
+                    for (int i = 0; i < RUNS; i++) {
                         successor = pullOnce(home, outages);
                     }
                     show(outages);
@@ -86,7 +86,7 @@ final class PulledCable {
             LogLine line = failoverLine(stage.speaker(successor));
             story.say(line.text());
             Event event = Check.await(
-                            LOG_LIMIT,
+                            LOG_TIMEOUT,
                             "a nodeAssigned Event that mentions the failover",
                             this::failoverEvent,
                             Optional::isPresent)
@@ -106,7 +106,7 @@ final class PulledCable {
 
     private LogLine failoverLine(Program speaker) {
         try {
-            return speaker.awaitLog(line -> line.event().equals("failover"), LOG_LIMIT);
+            return speaker.awaitLog(line -> line.event().equals("failover"), LOG_TIMEOUT);
         } catch (IllegalStateException e) {
             throw new StepFailed("a failover log entry", "none");
         }

@@ -19,20 +19,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plays the beginning of act 3, prints it as the demo does, and draws the pictures of the documents from it. Exit codes as {@link Demo}'s.
+ * Implements {@code make pictures}: runs the beginning of act 3 and draws the manual's pictures from it. Uses the exit
+ * codes of {@link Demo}.
  */
 public final class RecordedDemo {
-    /** That many of the last steps are shown on the drawn terminal. */
+    /** The number of final steps that the terminal picture shows. */
     private static final int STEPS = 2;
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    private final Screen screen = new Screen(new PrintStream(new Copy(), true, StandardCharsets.UTF_8), false);
+    private final Screen screen = new Screen(new PrintStream(new Tee(), true, StandardCharsets.UTF_8), false);
     private final Story story = new Story(screen);
 
     private RecordedDemo() {}
 
-    /** To standard output, and kept. */
-    private final class Copy extends OutputStream {
+    /** Writes to standard output and keeps a copy. */
+    private final class Tee extends OutputStream {
         @Override
         public void write(int one) {
             System.out.write(one);
@@ -45,13 +46,13 @@ public final class RecordedDemo {
         }
     }
 
-    /** Writes the pictures and ends the JVM. */
+    /** Writes the pictures and exits. */
     public static void main(String[] args) throws IOException {
-        Optional<String> obstacle = args.length > 0
+        Optional<String> problem = args.length > 0
                 ? Optional.of("unknown argument \"" + args[0] + "\"; this command takes no arguments")
                 : Demo.missing();
-        if (obstacle.isPresent()) {
-            System.err.println("pictures: " + obstacle.get());
+        if (problem.isPresent()) {
+            System.err.println("pictures: " + problem.get());
             System.exit(2);
         }
         System.exit(new RecordedDemo().run());
@@ -97,7 +98,7 @@ public final class RecordedDemo {
                 visit.arpLatency().toNanos() / 1e6);
     }
 
-    /** Without how long a step is running already, which a terminal shows for a moment only. */
+    /** Returns the output of the last steps, without the progress lines that a terminal would erase. */
     private List<String> lastSteps() {
         List<String> lines = printed.toString(StandardCharsets.UTF_8)
                 .lines()

@@ -5,9 +5,8 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the story appears: lines of at most {@link #COLUMNS} columns, in colour on a terminal only. Any thread. */
+/** Prints the demo's output, wrapped at {@link #COLUMNS} columns and colored only on a terminal. Thread-safe. */
 public final class Screen {
-    /** Longer lines are folded. */
     static final int COLUMNS = 100;
 
     private static final String ERASE_LINE = "\r\033[K";
@@ -18,21 +17,21 @@ public final class Screen {
     private boolean erasable;
     private boolean silent;
 
-    /** @param terminal whether escape sequences may be printed */
+    /** Creates a screen that prints escape sequences only if {@code terminal} is true. */
     public Screen(PrintStream out, boolean terminal) {
         this.out = out;
         this.terminal = terminal;
     }
 
-    /** This program's own, a terminal or not. */
-    @SuppressWarnings("SystemConsoleNull") // the default console of JDK 25 is null where there is no terminal
+    /** Returns a screen for standard output, and detects whether that is a terminal. */
+    @SuppressWarnings("SystemConsoleNull") // JDK 25's default console is null without a terminal
     public static Screen onStandardOutput() {
         Console console = System.console();
         boolean terminal = console != null && console.isTerminal() && !"dumb".equals(System.getenv("TERM"));
         return new Screen(System.out, terminal);
     }
 
-    /** How a line looks on a terminal. */
+    /** The appearance of a line on a terminal. */
     public enum Style {
         PLAIN(""),
         TITLE("\033[1m"),
@@ -46,25 +45,25 @@ public final class Screen {
         }
     }
 
-    /** Whether {@link #printErasable} shows something. */
+    /** Returns whether {@link #printErasable} prints anything. */
     boolean isTerminal() {
         return terminal;
     }
 
-    /** Prints a line, folded where it is too long. */
+    /** Prints a line, and wraps it if it is too long. */
     public synchronized void print(Style style, String line) {
         if (silent) {
             return;
         }
         erase();
         for (String part : fold(line)) {
-            boolean coloured = terminal && style != Style.PLAIN;
-            out.println(coloured ? style.start + part + "\033[0m" : part);
+            boolean colored = terminal && style != Style.PLAIN;
+            out.println(colored ? style.start + part + "\033[0m" : part);
         }
         out.flush();
     }
 
-    /** Prints a line that may be too long, for people to copy. */
+    /** Prints a line without wrapping, so that it can be copied. */
     synchronized void printWhole(String line) {
         if (!silent) {
             erase();
@@ -73,7 +72,7 @@ public final class Screen {
         }
     }
 
-    /** On a terminal, shows a line that the next one takes the place of. */
+    /** Prints a line that the next one replaces. Does nothing without a terminal. */
     synchronized void printErasable(String line) {
         if (silent || !terminal) {
             return;
@@ -84,7 +83,7 @@ public final class Screen {
         erasable = true;
     }
 
-    /** Prints nothing more from now on. */
+    /** Suppresses all further output. */
     public synchronized void silence() {
         erase();
         silent = true;
@@ -97,7 +96,7 @@ public final class Screen {
         }
     }
 
-    /** Breaks a line after a blank or a comma; what follows is indented a little further. A word that is too long stays whole. */
+    /** Wraps a line at whitespace or after a comma, and indents the continuation. Never splits a word. */
     static List<String> fold(String line) {
         List<String> parts = new ArrayList<>();
         String rest = line;

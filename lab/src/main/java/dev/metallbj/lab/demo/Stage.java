@@ -4,8 +4,8 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.program.Metrics;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Metrics;
+import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cluster with our programs on it, and the steps that all acts begin and end with. One thread. */
+/** The cluster and components of an act, with the steps that all acts share. Not thread-safe. */
 final class Stage implements AutoCloseable {
-    private static final Duration READY_LIMIT = Duration.ofSeconds(60);
-    private static final Duration STATUS_LIMIT = Duration.ofSeconds(20);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
     private final Story story;
     private final Lab lab;
@@ -33,7 +33,7 @@ final class Stage implements AutoCloseable {
         this.visitor = new Visitor(lab);
     }
 
-    /** Starts the cluster, as a step. */
+    /** Starts the cluster as a demo step. */
     static Stage open(Story story, Lab.Builder builder) {
         Lab lab = story.step(
                 "Start etcd, kube-apiserver, three nodes and a client on one Ethernet segment",
@@ -54,7 +54,7 @@ final class Stage implements AutoCloseable {
         return visitor;
     }
 
-    /** Starts the controller and a speaker on each node; returns at once. */
+    /** Starts the controller and a speaker on each node, without waiting. */
     void startPrograms(String... flags) {
         add("controller", lab.startController(flags));
         for (Node node : lab.nodes()) {
@@ -62,27 +62,27 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /** Starts the speaker of a node once more, after it has ended; returns at once. */
+    /** Restarts a node's speaker after it has exited, without waiting. */
     void startSpeaker(Node node) {
         add(node.speakerPod(), lab.startSpeaker(node));
     }
 
-    private void add(String name, Program program) {
-        programs.put(name, program);
-        story.say("started " + program);
+    private void add(String name, Program component) {
+        programs.put(name, component);
+        story.say("started " + component);
     }
 
-    /** Waits until all say that they are ready. */
+    /** Waits until all components are ready and all speakers have joined. */
     void awaitReady() {
-        programs.values().forEach(program -> program.awaitReady(READY_LIMIT));
+        programs.values().forEach(component -> component.awaitReady(READY_TIMEOUT));
         awaitMembers();
     }
 
-    /** Until then a speaker may announce what is another's once that one has joined. */
+    /** Waits until all speakers have joined. Before that, a speaker may announce another node's IPs. */
     void awaitMembers() {
         int nodes = lab.nodes().size();
         Check.await(
-                READY_LIMIT,
+                READY_TIMEOUT,
                 "every speaker reports " + nodes + " live members",
                 () -> lab.nodes().stream()
                         .map(node -> speaker(node).members("alive"))
@@ -90,31 +90,31 @@ final class Stage implements AutoCloseable {
                 counts -> counts.stream().allMatch(count -> count == nodes));
     }
 
-    /** Those that were started, the controller first. */
+    /** Returns the started components, the controller first. */
     List<Program> programs() {
         return List.copyOf(programs.values());
     }
 
     Program controller() {
-        return program("controller");
+        return component("controller");
     }
 
     Program speaker(Node node) {
-        return program(node.speakerPod());
+        return component(node.speakerPod());
     }
 
-    private Program program(String name) {
-        Program program = programs.get(name);
-        if (program == null) {
+    private Program component(String name) {
+        Program component = programs.get(name);
+        if (component == null) {
             throw new IllegalStateException(name + " was not started; started components: " + programs.keySet());
         }
-        return program;
+        return component;
     }
 
     /**
-     * Applies a file of {@code lab/manifests} unchanged.
+     * Applies a file in {@code lab/manifests} unchanged.
      *
-     * @param namespace of objects that name none
+     * @param namespace the default for objects without one
      */
     void apply(String file, String namespace) {
         Path path = ProjectFiles.get("lab/manifests").resolve(file);
@@ -122,7 +122,7 @@ final class Stage implements AutoCloseable {
         lab.apiServer().manifests().apply(path, namespace, Map.of());
     }
 
-    /** Says which nodes the Pods behind a Service are on, which nobody else does here. */
+    /** Writes a Service's EndpointSlice, because the lab has no EndpointSlice controller. */
     void setEndpoints(String namespace, String service, Node... nodes) {
         List<Node> all = List.of(nodes);
         story.say("Service " + service + " has ready endpoints on "
@@ -130,21 +130,21 @@ final class Stage implements AutoCloseable {
         lab.endpoints().setReady(namespace, service, all);
     }
 
-    /** Says how a user has the addresses of a Service move to a node. */
+    /** Prints the kubectl command that moves a Service's IPs to a node. */
     void showHome(String namespace, String service, Node node) {
         story.say("kubectl -n " + namespace + " annotate service " + service + " --overwrite metallb.io/home="
                 + node.name());
     }
 
-    /** Does that; returns at once. */
+    /** Moves a Service's IPs to a node, without waiting. */
     void setHome(String namespace, String service, Node node) {
         ServiceHome.set(lab.kubernetes(), namespace, service, node);
     }
 
-    /** Waits until a Service has an address. */
+    /** Waits until a Service has an IP. */
     Visit.Target awaitAddress(String namespace, String name) {
         List<String> addresses = Check.await(
-                STATUS_LIMIT,
+                STATUS_TIMEOUT,
                 "one IP in the status of " + namespace + "/" + name,
                 () -> ServiceAddresses.of(service(namespace, name)),
                 list -> list.size() == 1);
@@ -156,10 +156,10 @@ final class Stage implements AutoCloseable {
         return lab.kubernetes().services().inNamespace(namespace).withName(name).require();
     }
 
-    /** Waits until there is an Event with a reason about a Service, and shows it as {@code kubectl get events} does. */
+    /** Waits for a Service's Event with this reason, and prints it like {@code kubectl get events}. */
     Event showEvent(String namespace, String service, String reason) {
         Event event = Check.await(
-                        STATUS_LIMIT,
+                        STATUS_TIMEOUT,
                         "an Event with reason " + reason + " for " + namespace + "/" + service,
                         () -> event(namespace, service, reason),
                         Optional::isPresent)
@@ -179,7 +179,7 @@ final class Stage implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Finds out who has the address of a UDP Service, and shows it in a table. */
+    /** Finds the node that announces a UDP Service, and prints the result as a table. */
     Visit visitUdp(Visit.Target target) {
         Visit visit = visitor.visitUdp(target);
         Table table = Visit.table();
@@ -188,7 +188,7 @@ final class Stage implements AutoCloseable {
         return visit;
     }
 
-    /** Visits Services and shows what was found, in a table. */
+    /** Connects to each Service, and prints the results as a table. */
     List<Visit> visit(List<Visit.Target> targets) {
         List<Visit> visits = targets.stream().map(visitor::visit).toList();
         Table table = Visit.table();
@@ -198,36 +198,36 @@ final class Stage implements AutoCloseable {
     }
 
     /**
-     * Scrapes a program and shows some of what came.
+     * Scrapes a component and prints the matching series.
      *
-     * @param names of series
-     * @param labels a part of their labels
+     * @param names metric name prefixes
+     * @param labels a substring of the labels
      */
-    Metrics showMetrics(Program program, List<String> names, String labels) {
-        Metrics metrics = program.metrics();
+    Metrics showMetrics(Program component, List<String> names, String labels) {
+        Metrics metrics = component.metrics();
         List<String> lines = new ArrayList<>();
         for (String line : metrics.text().split("\n")) {
             if (names.stream().anyMatch(line::startsWith) && line.contains(labels)) {
                 lines.add(line);
             }
         }
-        story.say("from " + program.process().name() + ":");
+        story.say("from " + component.process().name() + ":");
         lines.forEach(line -> story.say("  " + line));
         return metrics;
     }
 
-    /** Ends the programs as a kubelet does, as a step, and removes everything. */
+    /** Stops the components with SIGTERM as a demo step, and removes the cluster. */
     void end() {
         story.step("Send SIGTERM to all components: they withdraw their announcements and exit", () -> {
-            for (Program program : programs.values()) {
-                Check.equal("the exit code of " + program, 0, program.stop());
+            for (Program component : programs.values()) {
+                Check.equal("the exit code of " + component, 0, component.stop());
             }
             return "all exited with code 0";
         });
         close();
     }
 
-    /** Removes everything. May be repeated. */
+    /** Removes the cluster. Idempotent. */
     @Override
     public void close() {
         lab.close();

@@ -1,6 +1,6 @@
 package dev.metallbj.lab.demo;
 
-/** A step of the story did not hold. */
+/** Thrown when a demo step fails. */
 public final class StepFailed extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -13,12 +13,10 @@ public final class StepFailed extends RuntimeException {
         this.seen = seen;
     }
 
-    /** What should have been. */
     String expected() {
         return expected;
     }
 
-    /** What was. */
     String seen() {
         return seen;
     }

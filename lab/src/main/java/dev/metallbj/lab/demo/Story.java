@@ -1,13 +1,13 @@
 package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.demo.Screen.Style;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Tells what happens: acts, their steps with the time since the start, and how each step ended. One thread. */
+/** Runs the demo's steps, and prints each with its start time and result. Not thread-safe. */
 public final class Story {
     private static final String INDENT = " ".repeat(11);
     private static final int LOG_LINES = 8;
@@ -19,43 +19,43 @@ public final class Story {
         this.screen = screen;
     }
 
-    /** Time since the story began. */
+    /** Returns the time since the demo started. */
     public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    /** Begins an act. */
+    /** Prints the heading of an act. */
     public void act(String title) {
         screen.print(Style.PLAIN, "");
         screen.print(Style.TITLE, title);
     }
 
-    /** A line of the step that is running. */
+    /** Prints text as part of the current step. */
     public void say(String text) {
         text.lines().forEach(line -> screen.print(Style.PLAIN, INDENT + line));
     }
 
-    /** A table of the step that is running. */
+    /** Prints a table as part of the current step. */
     void show(Table table) {
         table.lines().forEach(this::say);
     }
 
-    /** A line that belongs to no step. */
+    /** Prints a line outside any step. */
     public void remark(String line) {
         screen.print(Style.PLAIN, line);
     }
 
-    /** A command to copy: it stays on one line, however long. */
+    /** Prints a command on a single line, so that it can be copied. */
     public void command(String line) {
         screen.printWhole("  " + line);
     }
 
     /**
-     * Plays a step: prints its title, runs it, prints how it ended.
+     * Prints a step's title, runs the step and prints the outcome.
      *
-     * @param summary what to print of the result
-     * @return what {@code body} returned
-     * @throws StepFailed if the step did not hold, after printing what was expected and what was seen
+     * @param summary formats the result
+     * @return the result of {@code body}
+     * @throws StepFailed if the step fails, after printing the expected and actual values
      */
     public <T> T step(String title, Supplier<T> body, Function<T, String> summary) {
         screen.print(
@@ -78,16 +78,16 @@ public final class Story {
         return result;
     }
 
-    /** As {@link #step(String, Supplier, Function)}, for a body that returns its summary. */
+    /** Like {@link #step(String, Supplier, Function)}, for a body that returns its summary. */
     public void step(String title, Supplier<String> body) {
         step(title, body, Function.identity());
     }
 
-    /** The end of a program's log, for whoever looks for the cause of a failure. */
-    void logTail(Program program) {
+    /** Prints the end of a component's log, to help diagnose a failure. */
+    void logTail(Program component) {
         remark("");
-        remark("Last log lines of " + program + ":");
-        program.process().logTail(LOG_LINES).lines().forEach(this::remark);
+        remark("Last log lines of " + component + ":");
+        component.process().logTail(LOG_LINES).lines().forEach(this::remark);
     }
 
     private void fail(long begin, StepFailed e) {
@@ -96,7 +96,7 @@ public final class Story {
         say("seen:     " + e.seen());
     }
 
-    /** The chain of causes, because the first of them often says only what was attempted. */
+    /** Formats the chain of causes, because the outermost exception often names only the operation. */
     private static String text(RuntimeException e) {
         StringBuilder text = new StringBuilder();
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {

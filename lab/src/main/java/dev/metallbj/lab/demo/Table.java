@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Rows under a heading, in columns as wide as their widest cell. Not safe for several threads. */
+/** A text table with aligned columns. Not thread-safe. */
 final class Table {
     private static final String GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    /** @param heading the columns' names */
+    /** Creates a table with these column names. */
     Table(String... heading) {
         rows.add(List.of(heading));
     }
@@ -18,7 +18,7 @@ final class Table {
     /**
      * Adds a row.
      *
-     * @throws IllegalArgumentException if it has not as many cells as the heading
+     * @throws IllegalArgumentException if the number of cells differs from the number of columns
      */
     Table row(String... cells) {
         if (cells.length != rows.getFirst().size()) {
@@ -29,7 +29,7 @@ final class Table {
         return this;
     }
 
-    /** The heading and the rows, without blanks at their ends. */
+    /** Returns the heading and the rows, without trailing whitespace. */
     List<String> lines() {
         int[] widths = widths();
         return rows.stream().map(row -> line(row, widths)).toList();

@@ -4,8 +4,8 @@ import dev.metallbj.lab.demo.Screen.Style;
 import java.time.Duration;
 
 /**
- * Shows that a step is still running and for how long: on a terminal in a line that moves, elsewhere in a new line every 5 s. Has a thread of
- * its own until it is closed.
+ * Shows the elapsed time of a running step: in place on a terminal, and otherwise in a new line every 5 s. Runs its own
+ * thread until closed.
  */
 final class Ticker implements AutoCloseable {
     private static final long TERMINAL_MILLIS = 200;
@@ -22,7 +22,6 @@ final class Ticker implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("ticker").unstarted(this::run);
     }
 
-    /** Starts one. */
     static Ticker start(Screen screen, String prefix) {
         Ticker ticker = new Ticker(screen, prefix);
         ticker.thread.start();
@@ -41,11 +40,11 @@ final class Ticker implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            // Closed.
+            // The ticker was closed.
         }
     }
 
-    /** Ends it; nothing is shown afterwards. */
+    /** Stops the thread. Nothing is printed after this returns. */
     @Override
     public void close() {
         thread.interrupt();

@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What happened when, counted from its creation. One thread. */
+/** Records events with their time since the timeline was created. Not thread-safe. */
 final class Timeline {
     private record Moment(long nanoTime, String what) {}
 
     private final long start = System.nanoTime();
     private final List<Moment> moments = new ArrayList<>();
 
-    /** Something happened now. */
+    /** Records an event at the current time. */
     void add(String what) {
         add(System.nanoTime(), what);
     }
 
-    /** @param nanoTime when, by {@link System#nanoTime} */
+    /** Records an event at a {@link System#nanoTime} value. */
     void add(long nanoTime, String what) {
         moments.add(new Moment(nanoTime, what));
     }
 
-    /** In the order of time. */
+    /** Returns the events in chronological order. */
     Table table() {
         Table table = new Table("TIME", "EVENT");
         moments.stream()

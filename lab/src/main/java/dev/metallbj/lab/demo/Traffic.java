@@ -3,13 +3,13 @@ package dev.metallbj.lab.demo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The client connects to a Service again and again, one connection after the other, on a thread of its own, until it is closed. */
+/** Opens sequential TCP connections from the client to a Service, on its own thread, until closed. */
 final class Traffic implements AutoCloseable {
     /**
-     * One connection.
+     * The result of one connection.
      *
-     * @param nanoTime of its end
-     * @param from name of the node that answered, or why none did
+     * @param nanoTime when it ended
+     * @param from the name of the node that responded, or the error
      */
     record Answer(long nanoTime, String from) {}
 
@@ -25,7 +25,6 @@ final class Traffic implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("traffic").unstarted(this::run);
     }
 
-    /** Starts it. */
     static Traffic start(Visitor visitor, Visit.Target target) {
         Traffic traffic = new Traffic(visitor, target);
         traffic.thread.start();
@@ -41,14 +40,14 @@ final class Traffic implements AutoCloseable {
         }
     }
 
-    /** All so far, in order. */
+    /** Returns the results so far, in order. */
     List<Answer> answers() {
         synchronized (answers) {
             return List.copyOf(answers);
         }
     }
 
-    /** Ends it after the connection that is open. */
+    /** Stops after the current connection. */
     @Override
     public void close() {
         closed = true;

@@ -8,17 +8,20 @@ import dev.metallbj.lab.probe.UdpReport;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A client that uses a Service every 5 ms by UDP, and asks every 5 ms by ARP who has its address. Threads of its own, until it is closed. */
+/**
+ * A client that sends a UDP datagram to a Service and an ARP request for its IP every 5 ms. Runs its own threads until
+ * closed.
+ */
 final class User implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int IN_A_ROW = 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int CONSECUTIVE_RESPONSES = 20;
 
     private final String namespace;
     private final Visit visit;
     private final UdpProbe udp;
     private final AnswerProbe arp;
 
-    /** @param namespace of the Service */
+    /** Starts probing a Service in the given namespace. */
     User(Stage stage, String namespace, Visit visit) {
         this.namespace = namespace;
         this.visit = visit;
@@ -28,19 +31,18 @@ final class User implements AutoCloseable {
     }
 
     /**
-     * What the client saw.
+     * The client's observations.
      *
-     * @param datagrams by UDP
-     * @param questions by ARP
+     * @param datagrams the UDP results
+     * @param questions the ARP results
      */
     record Seen(UdpReport datagrams, AnswerReport questions) {}
 
-    /** What was found before anything happened to it. */
+    /** Returns the Service's state before any fault. */
     Visit visit() {
         return visit;
     }
 
-    /** The Service. */
     Visit.Target target() {
         return visit.target();
     }
@@ -49,31 +51,31 @@ final class User implements AutoCloseable {
         return namespace;
     }
 
-    /** The node that announced the address before anything happened to it. */
+    /** Returns the node that announced the IP before any fault. */
     Node home() {
         return visit.node();
     }
 
-    /** Has the address go back to the node that had it first, once this one is there again. */
+    /** Waits until the original node has rejoined, and moves the IP back to it. */
     void bringHome(Stage stage) {
         stage.awaitMembers();
         stage.setHome(namespace, target().name(), home());
         awaitAnswersFrom(home());
     }
 
-    /** Waits until one node answers one datagram after the other. */
+    /** Waits until the node responds to consecutive datagrams. */
     void awaitAnswersFrom(Node node) {
-        boolean answered = udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, LIMIT);
+        boolean answered = udp.awaitAnswers(node.name(), System.nanoTime(), CONSECUTIVE_RESPONSES, TIMEOUT);
         Check.that(
                 answered,
-                target() + " is served by " + node.name() + " within " + Durations.seconds(LIMIT),
+                target() + " is served by " + node.name() + " within " + Durations.seconds(TIMEOUT),
                 udp.report().owners());
     }
 
-    /** Waits until one node that is not this one answers one datagram after the other. */
+    /** Waits until a node other than {@code old} responds to consecutive datagrams. */
     Node awaitAnswersFromOther(Stage stage, Node old) {
         Node other = Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         target() + " is served by a node other than " + old.name(),
                         () -> stage.lab().nodes().stream()
                                 .filter(node -> !node.equals(old))
@@ -86,7 +88,7 @@ final class User implements AutoCloseable {
         return other;
     }
 
-    /** What was seen from a moment on, by {@link System#nanoTime}, until now. */
+    /** Returns the observations since {@code begin}, a {@link System#nanoTime} value. */
     Seen since(long begin) {
         long now = System.nanoTime();
         return new Seen(udp.settledReport().between(begin, now), arp.report().between(begin, now));

@@ -6,23 +6,16 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 
 /**
- * What the client found at an address of a Service, everything in agreement: one node answered ARP, the client's kernel holds that answer,
- * and a TCP connection was answered by the same node.
+ * The result of successfully connecting to a Service: exactly one node replied to ARP, the client's neighbor table has
+ * its MAC, and the same node served the connection.
  *
- * @param target who was visited
- * @param node that announces the address
- * @param port the node's interface that does
- * @param mac of that interface
- * @param arpLatency from the ARP request to its answer
+ * @param node the announcing node
+ * @param port the interface that replied
+ * @param mac the MAC of that interface
+ * @param arpLatency the time from the ARP request to the reply
  */
 record Visit(Target target, Node node, Port port, MacAddress mac, Duration arpLatency) {
-    /**
-     * A Service as the client knows it.
-     *
-     * @param name its name
-     * @param ip its external address
-     * @param port TCP
-     */
+    /** A Service with its external IP and port. */
     record Target(String name, String ip, int port) {
         @Override
         public String toString() {
@@ -30,12 +23,12 @@ record Visit(Target target, Node node, Port port, MacAddress mac, Duration arpLa
         }
     }
 
-    /** The heading for {@link #addTo}. */
+    /** Returns an empty table for {@link #addTo}. */
     static Table table() {
         return new Table("SERVICE", "ADDRESS", "ANNOUNCED BY", "MAC", "ARP");
     }
 
-    /** Adds itself as a row. */
+    /** Adds this result as a row. */
     void addTo(Table table) {
         table.row(
                 target.name,

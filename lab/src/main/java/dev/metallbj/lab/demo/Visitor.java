@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Uses Services from the client, knowing nothing but their addresses, and checks that what it sees agrees. */
+/** Connects to Services from the client, using only their IPs, and checks that the observations are consistent. */
 final class Visitor {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Lab lab;
     private final Client client;
@@ -23,9 +23,9 @@ final class Visitor {
         this.client = lab.client();
     }
 
-    /** Asks by ARP, connects, and looks into the client's neighbour table. */
+    /** Resolves the IP with ARP, connects with TCP, and checks the client's neighbor table. */
     Visit visit(Visit.Target target) {
-        ArpAnswer answer = onlyAnswer(target.ip());
+        ArpAnswer answer = awaitSingleReply(target.ip());
         Node node = lab.nodeWithMac(answer.mac())
                 .orElseThrow(() -> new StepFailed("the MAC of a node for " + target.ip(), answer.toString()));
         Port port = node.host().portWithMac(answer.mac().toString()).orElseThrow();
@@ -35,42 +35,42 @@ final class Visitor {
         return new Visit(target, node, port, answer.mac(), answer.latency());
     }
 
-    /** As {@link #visit}, where there is no TCP to connect to: asks by ARP and sends a datagram. */
+    /** Like {@link #visit}, for a UDP Service: resolves the IP with ARP and sends a datagram. */
     Visit visitUdp(Visit.Target target) {
-        ArpAnswer answer = onlyAnswer(target.ip());
+        ArpAnswer answer = awaitSingleReply(target.ip());
         Node node = lab.nodeWithMac(answer.mac())
                 .orElseThrow(() -> new StepFailed("the MAC of a node for " + target.ip(), answer.toString()));
         Port port = node.host().portWithMac(answer.mac().toString()).orElseThrow();
         Check.await(
-                LIMIT,
+                TIMEOUT,
                 target + " responds from " + node.name(),
                 () -> client.udp(target.ip(), target.port(), "hello"),
                 Optional.of(node.name() + " hello")::equals);
         return new Visit(target, node, port, answer.mac(), answer.latency());
     }
 
-    /** Waits until exactly one node answers for an address. */
-    private ArpAnswer onlyAnswer(String ip) {
+    /** Waits until exactly one node replies to ARP for the IP. */
+    private ArpAnswer awaitSingleReply(String ip) {
         return Check.await(
-                        LIMIT,
+                        TIMEOUT,
                         "exactly one ARP reply to \"who has " + ip + "?\"",
                         () -> client.arp(ip),
                         answers -> answers.size() == 1)
                 .getFirst();
     }
 
-    /** Nobody answers for an address. */
+    /** Checks that no node replies to ARP for the IP. */
     void expectSilence(String ip) {
         List<ArpAnswer> answers = client.arp(ip);
         Check.that(answers.isEmpty(), "no ARP reply to \"who has " + ip + "?\"", answers);
     }
 
-    /** Waits until TCP connections to a Service are answered by a node. */
+    /** Waits until the node serves TCP connections to the Service. */
     void awaitAnswerFrom(Node node, Visit.Target target) {
-        Check.await(LIMIT, target + " responds from " + node.name(), () -> answer(target), node.name()::equals);
+        Check.await(TIMEOUT, target + " responds from " + node.name(), () -> answer(target), node.name()::equals);
     }
 
-    /** The name of the node that answers a TCP connection now, or why none does. */
+    /** Returns the name of the node that serves a TCP connection, or the error. */
     String answer(Visit.Target target) {
         try {
             return client.http(target.ip(), target.port()).body();

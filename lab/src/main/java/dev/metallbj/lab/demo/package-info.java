@@ -1,8 +1,8 @@
 /**
- * The demo: a story in four acts that shows the product at work on a real API server and a real wire, and checks each of its steps.
+ * The demo, which shows the product on a real API server and virtual Ethernet in four acts, and verifies each step.
  *
- * <p>Owns the terminal. One thread plays; a second one shows how long a step takes. Not pure. Whatever could be of use to a test belongs into
- * the rest of the lab, not here. Source: lab/manifests/README.md.
+ * <p>Owns the terminal. One thread runs the steps, and another shows progress. Not pure. Code that tests could use
+ * belongs in the other lab packages. The manifests are described in lab/manifests/README.md.
  */
 @NullMarked
 package dev.metallbj.lab.demo;

@@ -3,23 +3,16 @@ package dev.metallbj.lab.picture;
 import java.util.List;
 
 /**
- * How an address got from its pool to a client.
+ * The path of an IP from its pool to a client.
  *
- * @param service namespace/name
- * @param pool that the address is from
- * @param ip the address
- * @param speakers in the order of the election: the first announces the address
- * @param client address of the machine that asked for it
- * @param answerMillis from its ARP request to the answer
+ * @param service the Service as namespace/name
+ * @param speakers in election order; the first announces the IP
+ * @param client the client's IP
+ * @param answerMillis the time from the client's ARP request to the reply
  */
 public record AddressPath(
         String service, String pool, String ip, List<Speaker> speakers, String client, double answerMillis) {
-    /**
-     * A speaker.
-     *
-     * @param node its name
-     * @param mac of its interface
-     */
+    /** A speaker's node name and MAC. */
     public record Speaker(String node, String mac) {}
 
     public AddressPath {

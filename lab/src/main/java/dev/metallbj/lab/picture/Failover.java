@@ -4,19 +4,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What happened between the last answer of a node that lost its cable and the first answer of another one.
+ * The events between the last response of an unplugged node and the first response of its successor.
  *
- * @param ip that moved
- * @param from node that lost its cable
- * @param to node that took over
- * @param moments in order of time; the first at 0, the last when a client is answered again
+ * @param ip the IP that moved
+ * @param from the unplugged node
+ * @param to the node that took over
+ * @param moments in chronological order, from time 0 until the client gets a response again
  */
 public record Failover(String ip, String from, String to, List<Moment> moments) {
     /**
-     * Something that happened.
+     * One event.
      *
-     * @param millis since the last answer of the old node
-     * @param what in some forty characters
+     * @param millis the time since the old node's last response
+     * @param what a description of about forty characters
      */
     public record Moment(int millis, String what) {}
 
@@ -25,7 +25,7 @@ public record Failover(String ip, String from, String to, List<Moment> moments) 
                 moments.stream().sorted(Comparator.comparingInt(Moment::millis)).toList();
     }
 
-    /** How long the client had no answer, in milliseconds. */
+    /** Returns the client's outage in milliseconds. */
     public int outageMillis() {
         return moments.getLast().millis();
     }

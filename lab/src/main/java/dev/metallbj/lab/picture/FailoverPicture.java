@@ -3,7 +3,7 @@ package dev.metallbj.lab.picture;
 import dev.metallbj.lab.picture.Failover.Moment;
 import java.util.stream.Collectors;
 
-/** The timeline of a failover: who answers, and below it what happens meanwhile, each moment as long after the one before as it took. */
+/** Draws the timeline of a failover: the serving node on top, and the events below it, to scale. */
 final class FailoverPicture {
     private static final int LEFT = 24;
     private static final int ZERO = 420;

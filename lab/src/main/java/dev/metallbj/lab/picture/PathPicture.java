@@ -3,7 +3,7 @@ package dev.metallbj.lab.picture;
 import dev.metallbj.lab.picture.AddressPath.Speaker;
 import java.util.Locale;
 
-/** How an address gets to the wire: three boxes of the API, the speakers, and a client that asks. */
+/** Draws how an IP is assigned and announced: the API objects, the speakers and a client. */
 final class PathPicture {
     private static final int LEFT = 24;
     private static final int RIGHT = Svg.WIDTH - LEFT;
@@ -73,8 +73,8 @@ final class PathPicture {
         }
     }
 
-    private static void box(Svg svg, int x, int y, String look, String name, String code, String remark) {
-        svg.box(x, y, BOX, HEIGHT, look)
+    private static void box(Svg svg, int x, int y, String cssClass, String name, String code, String remark) {
+        svg.box(x, y, BOX, HEIGHT, cssClass)
                 .text(x + 14, y + 23, "name", name)
                 .text(x + 14, y + 44, "code", code)
                 .text(x + 14, y + 64, "quiet", remark);

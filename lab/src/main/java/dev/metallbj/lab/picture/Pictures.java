@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All pictures, and where they are. */
+/** Draws and writes all pictures. */
 public final class Pictures {
-    /** In the project. */
+    /** The output directory, relative to the project root. */
     public static final String FOLDER = "docs/pictures";
 
-    /** The run that they are drawn from, beside them. */
+    /** The file in that directory with the data that the pictures are drawn from. */
     public static final String RECORDING = "recording.json";
 
     private Pictures() {}
 
-    /** SVG by file name. */
+    /** Returns the SVG documents by file name. */
     public static Map<String, String> draw(Recording recording) {
         return new TreeMap<>(Map.of(
                 "demo.svg", TerminalPicture.draw(recording.terminal(), recording.failover()),
@@ -25,12 +25,12 @@ public final class Pictures {
                 "stand-in.svg", StandInPicture.draw(recording.path())));
     }
 
-    /** Writes them, and the recording, into a folder that is made if need be. */
-    public static void write(Recording recording, Path folder) throws IOException {
-        Files.createDirectories(folder);
-        recording.write(folder.resolve(RECORDING));
+    /** Writes the pictures and the recording to a directory, which is created if necessary. */
+    public static void write(Recording recording, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        recording.write(directory.resolve(RECORDING));
         for (Map.Entry<String, String> picture : draw(recording).entrySet()) {
-            Files.writeString(folder.resolve(picture.getKey()), picture.getValue());
+            Files.writeString(directory.resolve(picture.getKey()), picture.getValue());
         }
     }
 }

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * All that the pictures say, from one run.
+ * The data for all pictures, from one run of the demo.
  *
- * @param path how the address got to the client
- * @param failover how it moved
- * @param terminal what the demo printed meanwhile
+ * @param path how the IP reached the client
+ * @param failover how the IP moved
+ * @param terminal the demo's output
  */
 public record Recording(AddressPath path, Failover failover, List<String> terminal) {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -21,12 +21,12 @@ public record Recording(AddressPath path, Failover failover, List<String> termin
         terminal = List.copyOf(terminal);
     }
 
-    /** Reads what {@link #write} wrote. */
+    /** Reads a file that {@link #write} has written. */
     public static Recording read(Path file) throws IOException {
         return MAPPER.readValue(file.toFile(), Recording.class);
     }
 
-    /** Writes it as JSON. */
+    /** Writes the recording as JSON. */
     public void write(Path file) throws IOException {
         Files.writeString(file, MAPPER.writeValueAsString(this) + "\n");
     }

@@ -2,7 +2,7 @@ package dev.metallbj.lab.picture;
 
 import dev.metallbj.lab.picture.AddressPath.Speaker;
 
-/** Who answers while a speaker is replaced, and where the traffic goes: two nodes above a client that asks. */
+/** Draws which node replies to ARP and which gets the traffic while a speaker is replaced. */
 final class StandInPicture {
     private static final int LEFT = 24;
     private static final int RIGHT = Svg.WIDTH - LEFT;

@@ -1,10 +1,12 @@
 package dev.metallbj.lab.picture;
 
-/** Writes an SVG document with real text, {@link #WIDTH} wide. Coordinates are pixels, and a text's y is its base line. One thread. */
+/**
+ * Builds an SVG document that is {@link #WIDTH} pixels wide. The y coordinate of text is its baseline. Not thread-safe.
+ */
 final class Svg {
     static final int WIDTH = 800;
 
-    /** For light and dark surroundings, each picture on a ground of its own. Fonts are the reader's. */
+    /** Supports light and dark themes. Each picture has its own background and uses the reader's system fonts. */
     static final String STYLE = """
             text{font:14px system-ui,-apple-system,"Segoe UI",Helvetica,Arial,sans-serif;fill:#1f2328}
             .ground{fill:#fff;stroke:#d1d9e0}.box{fill:#f6f8fa;stroke:#d1d9e0}.chosen{fill:#ddf4ff;stroke:#0969da}
@@ -23,10 +25,9 @@ final class Svg {
     private final StringBuilder out = new StringBuilder();
 
     /**
-     * Begins one.
+     * Starts a document.
      *
-     * @param title in a few words
-     * @param description all that is seen, for those who do not see it
+     * @param description the full content, for screen readers
      * @param style CSS
      */
     Svg(int height, String title, String description, String style) {
@@ -39,26 +40,26 @@ final class Svg {
         box(0.5, 0.5, WIDTH - 1, height - 1, "ground");
     }
 
-    /** @param look classes of the style */
-    Svg text(double x, double y, String look, String text) {
-        out.append("<text x=\"" + number(x) + "\" y=\"" + number(y) + "\" class=\"" + look + "\">" + escape(text)
+    /** Adds text with the given CSS classes. */
+    Svg text(double x, double y, String cssClass, String text) {
+        out.append("<text x=\"" + number(x) + "\" y=\"" + number(y) + "\" class=\"" + cssClass + "\">" + escape(text)
                 + "</text>\n");
         return this;
     }
 
-    Svg box(double x, double y, double width, double height, String look) {
+    Svg box(double x, double y, double width, double height, String cssClass) {
         out.append("<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
-                + number(height) + "\" rx=\"6\" class=\"" + look + "\"/>\n");
+                + number(height) + "\" rx=\"6\" class=\"" + cssClass + "\"/>\n");
         return this;
     }
 
-    Svg line(double x1, double y1, double x2, double y2, String look) {
+    Svg line(double x1, double y1, double x2, double y2, String cssClass) {
         out.append("<path d=\"M" + number(x1) + " " + number(y1) + "L" + number(x2) + " " + number(y2) + "\" class=\""
-                + look + "\"/>\n");
+                + cssClass + "\"/>\n");
         return this;
     }
 
-    /** A line with a head at its end, level or upright. */
+    /** Adds a horizontal or vertical arrow. */
     Svg arrow(double x1, double y1, double x2, double y2) {
         double dx = Math.signum(x2 - x1);
         double dy = Math.signum(y2 - y1);
@@ -69,18 +70,21 @@ final class Svg {
         return this;
     }
 
-    /** The whole document. */
+    /** Returns the complete document. */
     String end() {
         return out + "</svg>\n";
     }
 
-    /** Without digits that nobody sees. */
+    /** Formats a coordinate with at most one decimal place. */
     private static String number(double value) {
         double rounded = Math.round(value * 10) / 10.0;
         return rounded == Math.rint(rounded) ? Long.toString((long) rounded) : Double.toString(rounded);
     }
 
-    /** As content of an element (XML 1.0 sections 2.2 and 2.4); what XML has no place for becomes a question mark. */
+    /**
+     * Escapes element content (XML 1.0 sections 2.2 and 2.4). Replaces characters that XML forbids with a question
+     * mark.
+     */
     static String escape(String text) {
         StringBuilder escaped = new StringBuilder();
         text.codePoints().forEach(c -> {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A terminal on which the demo runs; its last step again and again, line by line, and the moments of the failover ten times slower than they were.
- * Where nothing moves, all lines are there.
+ * Draws an animated terminal that replays the demo's last step line by line, with the failover slowed down ten times. A
+ * viewer without animation shows all lines.
  */
 final class TerminalPicture {
     private static final int LEFT = 20;
@@ -16,9 +16,9 @@ final class TerminalPicture {
     private static final int LINE = 18;
     private static final int LINE_MILLIS = 200;
     private static final int STEP_MILLIS = 1_000;
-    private static final int SLOWER = 10;
-    private static final int REST_MILLIS = 6_000;
-    /** A row of the failover's table. */
+    private static final int SLOWDOWN = 10;
+    private static final int HOLD_MILLIS = 6_000;
+    /** Matches a row of the failover table. */
     private static final Pattern MOMENT = Pattern.compile(" +(\\d+) ms .*");
 
     private static final String STYLE = """
@@ -27,13 +27,13 @@ final class TerminalPicture {
             .step{fill:#fff;font-weight:700}.good{fill:#3fb950}
             """;
 
-    private record Line(String text, String look, int at) {}
+    private record Line(String text, String cssClass, int at) {}
 
     private TerminalPicture() {}
 
     static String draw(List<String> terminal, Failover failover) {
         List<Line> lines = timed(terminal);
-        int end = lines.getLast().at + REST_MILLIS;
+        int end = lines.getLast().at + HOLD_MILLIS;
         String title =
                 "Demo: " + failover.from() + " is unplugged, and " + failover.ip() + " fails over to " + failover.to();
         Svg svg = new Svg(
@@ -43,12 +43,12 @@ final class TerminalPicture {
                 style(lines, end));
         for (int i = 0; i < lines.size(); i++) {
             Line line = lines.get(i);
-            svg.text(LEFT, TOP + (double) LINE * i, (line.look + " l" + i).strip(), line.text);
+            svg.text(LEFT, TOP + (double) LINE * i, (line.cssClass + " l" + i).strip(), line.text);
         }
         return svg.end();
     }
 
-    /** In the colours of the demo's screen. Only the last step appears line by line. */
+    /** Assigns each line its color and the time at which it appears. Only the last step is animated. */
     private static List<Line> timed(List<String> terminal) {
         List<Line> lines = new ArrayList<>(List.of(new Line("$ make demo", "step", 0), new Line("...", "", 0)));
         int lastStep = terminal.size() - 1;
@@ -64,7 +64,7 @@ final class TerminalPicture {
             if (moment.matches()) {
                 int millis = Integer.parseInt(moment.group(1));
                 table = millis == 0 ? at + LINE_MILLIS : table;
-                at = table + SLOWER * millis;
+                at = table + SLOWDOWN * millis;
             } else if (i >= lastStep) {
                 at += i == lastStep ? STEP_MILLIS : LINE_MILLIS;
             }

@@ -1,7 +1,8 @@
 /**
- * The pictures of the documents, drawn from what a run of the demo measured ({@code make pictures}).
+ * Draws the manual's pictures from the measurements of a demo run ({@code make pictures}).
  *
- * <p>Owns how they look. Knows nothing of the lab: the same {@link dev.metallbj.lab.picture.Recording} gives the same bytes. Any thread.
+ * <p>Does not depend on the lab: the same {@link dev.metallbj.lab.picture.Recording} always produces the same bytes.
+ * Thread-safe.
  */
 @NullMarked
 package dev.metallbj.lab.picture;

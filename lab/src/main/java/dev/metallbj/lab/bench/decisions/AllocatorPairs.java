@@ -19,20 +19,20 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** An address is given to a Service and taken back: one pair. JMH calls it in a loop and counts. */
+/** A JMH benchmark that allocates an IP to a Service and releases it. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class AllocatorPairs {
     private static final Applicant NEXT = applicant("next");
 
-    /** JMH runs all of them, each in a JVM of its own. */
+    /** JMH runs each value in a separate JVM. */
     @Param
     public Circumstances circumstances = Circumstances.SMALL;
 
     private final Allocator allocator = new Allocator();
 
-    /** Fills the pool as the circumstances say. */
+    /** Fills the pool for the scenario. */
     @Setup
     public void occupy() {
         allocator.setPools(List.of(circumstances.pool()), Map.of("bench", Map.of()));
@@ -50,7 +50,7 @@ public class AllocatorPairs {
         }
     }
 
-    /** One pair; what it returns is only there so that the compiler cannot leave it out. */
+    /** Allocates and releases one IP. The return value prevents dead code elimination. */
     @Benchmark
     public Allocation pair() {
         Allocation given = give(NEXT);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the allocator has before an address is given out and taken back: one pool, with some of its addresses in use. */
+/** The allocator's initial state in a benchmark: one pool with some of its IPs in use. */
 public enum Circumstances {
     SMALL("a /28, 8 in use", "192.0.2.0", 28, Families.IPV4, 8, 1),
     LARGE("a /8, 8 in use", "10.0.0.0", 8, Families.IPV4, 8, 1),
@@ -33,27 +33,27 @@ public enum Circumstances {
         this.step = step;
     }
 
-    /** For people. */
+    /** Returns the row name. */
     public String text() {
         return text;
     }
 
-    /** Whether as much is in use as in {@link #SMALL}, so that only the size of the pool differs. */
+    /** Returns whether only the pool size differs from {@link #SMALL}. */
     public boolean comparable() {
         return inUse == SMALL.inUse && step == SMALL.step;
     }
 
-    /** Addresses in use before. */
+    /** Returns the number of IPs that are initially in use. */
     int inUse() {
         return inUse;
     }
 
-    /** One in so many of the lowest addresses is in use: with 2 there are as many gaps as addresses in use. */
+    /** Returns the distance between the IPs in use. With 2, every other IP is free. */
     int step() {
         return step;
     }
 
-    /** Of the Service that comes and goes, and of those that stay. */
+    /** Returns the IP families of all Services. */
     Families families() {
         return families;
     }

@@ -27,7 +27,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The first look of a controller at all Services, from the objects of the cache to the plans, without carrying any of them out. */
+/**
+ * A JMH benchmark of the controller's first pass over all Services, from cached objects to plans, without any writes.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -35,14 +37,14 @@ public class FullPass {
     private static final String NAMESPACE = "many";
     private static final Map<String, Map<String, String>> NAMESPACES = Map.of(NAMESPACE, Map.of());
 
-    /** JMH runs all of them, each in a JVM of its own. */
+    /** JMH runs each value in a separate JVM. */
     @Param
     public PassKind kind = PassKind.NEW;
 
     private final List<Service> cache = new ArrayList<>();
     private List<Pool> pools = List.of();
 
-    /** Makes the objects that the cache would have. */
+    /** Creates the objects that the informer cache would hold. */
     @Setup
     public void fill() throws JsonProcessingException, InvalidTextException {
         pools = List.of(
@@ -55,7 +57,7 @@ public class FullPass {
         }
     }
 
-    /** One pass; how many statuses it wants to write. */
+    /** Plans all Services, and returns the number of status writes. */
     @Benchmark
     public int pass() {
         Allocator allocator = new Allocator();
@@ -93,7 +95,7 @@ public class FullPass {
     }
 
     private static String service(int i, String annotations, String status) {
-        // A cluster gets its Services one after the other, over months.
+        // Spreads the creation timestamps, as in a real cluster.
         return """
                 {"apiVersion": "v1", "kind": "Service",
                  "metadata": {"name": "service-%d", "namespace": "%s", "uid": "uid-%d", "resourceVersion": "%d",

@@ -33,14 +33,14 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A node is elected for a Service whose address was never seen, so that the nodes are put in order for it first. */
+/** A JMH benchmark of the election for a new IP, which includes ranking the nodes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class OneElection {
     private static final IpAddress IP = IpAddress.parse("192.0.2.10");
 
-    /** In the cluster; all of them are members. */
+    /** The number of nodes, all of which are gossip members. */
     @Param({"3", "100"})
     public int nodes = 3;
 
@@ -50,7 +50,7 @@ public class OneElection {
     private NodeSnapshot snapshot = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.SET_2);
     private Set<String> names = Set.of();
 
-    /** One pool, one advertisement for all. */
+    /** Creates the nodes, one pool and one advertisement. */
     @Setup
     public void populate() {
         for (int i = 1; i <= nodes; i++) {
@@ -72,11 +72,11 @@ public class OneElection {
                         "bench", Map.of(), List.of(Cidr.containing(IP, 24).range()), true, false, Optional.empty())),
                 List.of(new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
         if (!(elect() instanceof Decision.Announce)) {
-            throw new IllegalStateException("nobody is elected: " + elect());
+            throw new IllegalStateException("no node was elected: " + elect());
         }
     }
 
-    /** One election; what it returns is only there so that the compiler cannot leave it out. */
+    /** Runs one election. The return value prevents dead code elimination. */
     @Benchmark
     public Decision elect() {
         return Election.decide(service, config, snapshot, NodeOrder.of(IP, names));

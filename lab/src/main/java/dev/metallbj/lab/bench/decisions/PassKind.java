@@ -1,13 +1,12 @@
 package dev.metallbj.lab.bench.decisions;
 
-/** What a controller finds when it looks at all Services for the first time. */
+/** The state of the Services in the controller's first pass. */
 public enum PassKind {
     NEW("10,000 new Services"),
     PRESENT("10,000 Services with their addresses"),
     EXHAUSTED("10,000 Services, none free"),
     HALF("10,000 Services, 5,000 with their addresses");
 
-    /** Services looked at. */
     static final int SERVICES = 10_000;
 
     private final String text;
@@ -16,12 +15,12 @@ public enum PassKind {
         this.text = text;
     }
 
-    /** For people. */
+    /** Returns the row name. */
     public String text() {
         return text;
     }
 
-    /** How many of them have an address. */
+    /** Returns the number of Services that already have an IP. */
     int assigned() {
         return switch (this) {
             case PRESENT -> SERVICES;
@@ -30,12 +29,12 @@ public enum PassKind {
         };
     }
 
-    /** The addresses of the one pool, as in {@code spec.addresses}. */
+    /** Returns the pool's {@code spec.addresses} entry. */
     String pool() {
         return this == EXHAUSTED ? "192.0.2.0/32" : "198.19.0.0/16";
     }
 
-    /** How many statuses the pass must want to write. */
+    /** Returns the expected number of status writes. */
     int writes() {
         return SERVICES - assigned();
     }

@@ -1,8 +1,8 @@
 /**
- * The JMH benchmarks of what decides without I/O, allocator and planner: a package of its own, because JMH generates classes into a package below it.
+ * JMH benchmarks of the allocator, the planner and the election. They have their own package because JMH generates
+ * classes in a subpackage.
  *
- * <p>Owns the bodies of the loops and what they run on. Runs in JVMs of their own that JMH starts, on one thread. Pure, apart from what JMH does around
- * it. Knows the allocator and the planner and nothing else.
+ * <p>Runs on one thread in JVMs that JMH starts. Pure.
  */
 @NullMarked
 package dev.metallbj.lab.bench.decisions;

@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A question is read, its address looked up among those announced, and the answer written: all of the path of an answer that is our own code. */
+/** A JMH benchmark of the reply path without system calls: parse a request, look up its IP and write the reply. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -39,7 +39,7 @@ public class AnswerLookUp {
     private static final IpAddress FIRST_V4 = IpAddress.parse("198.19.0.0");
     private static final IpAddress FIRST_V6 = IpAddress.parse("2001:db8::");
 
-    /** Addresses of each family that are announced. */
+    /** The number of announced IPs per family. */
     @Param({"1", "10000"})
     public int announced = 1;
 
@@ -52,7 +52,7 @@ public class AnswerLookUp {
     private Announcements announcements = Announcements.none(0);
     private int next;
 
-    /** Announces them. */
+    /** Announces the IPs and prepares a request for each. */
     @Setup
     public void announce() {
         Counter counter = new Metrics().counter("bench", "").series();
@@ -70,31 +70,31 @@ public class AnswerLookUp {
         }
         announcements = Announcements.of(all, 0);
         if (arpAnswer() != Verdict.ANSWER || ndpAnswer() != Verdict.ANSWER || arpForeign() == Verdict.ANSWER) {
-            throw new IllegalStateException("what is announced is not answered, or what is not is");
+            throw new IllegalStateException("the responders do not reply for exactly the announced IPs");
         }
     }
 
-    /** ARP for one announced address after the other. */
+    /** Handles an ARP request for the next announced IP. */
     @Benchmark
     public Verdict arpAnswer() {
-        byte[] frame = requests.get(turn());
+        byte[] frame = requests.get(nextIndex());
         return arp.respond(frame, frame.length, announcements, reply);
     }
 
-    /** ARP for an address that nobody has announced here. */
+    /** Handles an ARP request for an IP that is not announced. */
     @Benchmark
     public Verdict arpForeign() {
         return arp.respond(foreign, foreign.length, announcements, reply);
     }
 
-    /** A neighbour solicitation for one announced address after the other. */
+    /** Handles a neighbor solicitation for the next announced IP. */
     @Benchmark
     public Verdict ndpAnswer() {
-        byte[] frame = solicitations.get(turn());
+        byte[] frame = solicitations.get(nextIndex());
         return ndp.respond(frame, frame.length, announcements, reply);
     }
 
-    private int turn() {
+    private int nextIndex() {
         next = next + 1 < announced ? next + 1 : 0;
         return next;
     }

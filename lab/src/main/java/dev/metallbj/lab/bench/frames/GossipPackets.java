@@ -22,41 +22,43 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A packet of gossip with a ping and the news of one node, with checksum, encrypted: written, and read. */
+/**
+ * A JMH benchmark that encodes and decodes an encrypted, checksummed gossip packet with a ping and an alive message.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class GossipPackets {
-    private static final int NONCE = 12;
+    private static final int NONCE_LENGTH = 12;
     private static final Message PING = new Message.Ping(7, "node-1", ReplyTo.SENDER);
-    private static final Message NEWS = new Message.Alive(
+    private static final Message ALIVE = new Message.Alive(
             3, "node-2", Bytes.of(InetAddress.ofLiteral("192.0.2.2")), 7946, Bytes.EMPTY, Versions.MEMBERLIST);
 
     private final Encryption encryption = Encryption.with(
             GroupKey.of("bench".getBytes(StandardCharsets.UTF_8)).orElseThrow());
     private final DatagramEncoder encoder = new DatagramEncoder(encryption, false);
     private final DatagramDecoder decoder = new DatagramDecoder(encryption);
-    private final byte[] nonce = new byte[NONCE];
+    private final byte[] nonce = new byte[NONCE_LENGTH];
     private byte[] packet = {};
 
-    /** What is read is what was written. */
+    /** Verifies the round trip. */
     @Setup
     public void check() {
         packet = encode();
         Datagram read = decode();
-        if (!read.messages().equals(List.of(PING, NEWS))) {
-            throw new IllegalStateException("the packet reads as " + read);
+        if (!read.messages().equals(List.of(PING, ALIVE))) {
+            throw new IllegalStateException("the packet decodes to " + read);
         }
     }
 
-    /** Two messages become a packet. The nonce counts up, because none may come twice. */
+    /** Encodes two messages. The nonce is incremented because it must never repeat. */
     @Benchmark
     public byte[] encode() {
-        for (int i = 0; ++nonce[i] == 0 && i + 1 < NONCE; i++) {}
-        return encoder.encode(List.of(MessageEncoder.encode(PING), MessageEncoder.encode(NEWS)), true, nonce);
+        for (int i = 0; ++nonce[i] == 0 && i + 1 < NONCE_LENGTH; i++) {}
+        return encoder.encode(List.of(MessageEncoder.encode(PING), MessageEncoder.encode(ALIVE)), true, nonce);
     }
 
-    /** A packet becomes two messages. */
+    /** Decodes two messages. */
     @Benchmark
     public Datagram decode() {
         return decoder.decode(packet, 0, packet.length);

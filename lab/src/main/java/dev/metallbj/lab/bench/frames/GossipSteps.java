@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** One message is taken by gossip's state machine, in a group of so many. Time stands still, so that no timer comes in between. */
+/** A JMH benchmark of one step of the gossip state machine. Time does not advance, so no timer fires. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,7 +34,7 @@ public class GossipSteps {
     private static final InetAddress FIRST = address(1);
     private static final String OTHER = "node-2";
 
-    /** Members, this one included. */
+    /** The group size, including the local member. */
     @Param({"3", "100"})
     public int members = 3;
 
@@ -43,7 +43,7 @@ public class GossipSteps {
     private Membership group = alone();
     private long incarnation;
 
-    /** All others say that they are there. */
+    /** Delivers an alive message from each other member. */
     @Setup
     public void fill() {
         group = alone();
@@ -56,13 +56,13 @@ public class GossipSteps {
         incarnation = 1;
     }
 
-    /** A member asks whether this one is there. */
+    /** Handles a ping. */
     @Benchmark
     public List<Output> pingAnswered() {
         return group.step(NOW, ping);
     }
 
-    /** A member's newer word about itself, to be handed on to others. */
+    /** Handles an alive message with a higher incarnation, which must be rebroadcast. */
     @Benchmark
     public List<Output> newsTaken() {
         incarnation++;

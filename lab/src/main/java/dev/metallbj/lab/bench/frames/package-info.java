@@ -1,9 +1,8 @@
 /**
- * The JMH benchmarks of what handles bytes without I/O: answers to ARP and neighbour discovery, gossip's packets and its state machine. A package of
- * its own, because JMH generates classes into a package below it.
+ * JMH benchmarks of ARP and NDP replies, the gossip codec and the gossip state machine. They have their own package
+ * because JMH generates classes in a subpackage.
  *
- * <p>Owns the bodies of the loops and what they run on. Runs in JVMs of their own that JMH starts, on one thread. Pure, apart from what JMH does around
- * it. Knows the speaker's packets, announcements and gossip, and nothing else.
+ * <p>Runs on one thread in JVMs that JMH starts. Pure.
  */
 @NullMarked
 package dev.metallbj.lab.bench.frames;
