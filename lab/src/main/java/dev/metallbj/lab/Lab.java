@@ -53,7 +53,7 @@ public final class Lab implements AutoCloseable {
         this.namespace = builder.namespace;
         this.gossip = new GossipSetup(builder.gossip, run.folder());
         this.processes = new Processes(run);
-        builder.progress.accept("building the segment");
+        builder.progress.accept("creating the network segment");
         this.shared = shared;
         this.segment = shared.map(server -> Segment.recreate(run, server.namespace()))
                 .orElseGet(() -> builder.hasV4 ? Segment.create(run) : Segment.createWithoutV4(run));
@@ -104,7 +104,7 @@ public final class Lab implements AutoCloseable {
         try {
             run.onClose(DataPath.start(nodes, apiServer.client(), served));
         } catch (IOException e) {
-            throw new UncheckedIOException("no data path on the nodes", e);
+            throw new UncheckedIOException("cannot start the nodes' data path", e);
         }
     }
 
@@ -240,7 +240,7 @@ public final class Lab implements AutoCloseable {
          */
         public Lab start() {
             Requirements.check().ifPresent(reason -> {
-                throw new IllegalStateException("no lab on this machine: " + reason);
+                throw new IllegalStateException("cannot run a lab on this machine: " + reason);
             });
             Run run = Run.begin();
             Optional<SharedApiServer> shared = Optional.empty();
@@ -334,9 +334,9 @@ public final class Lab implements AutoCloseable {
         return startController(List.of(flags), Map.of(), Optional.empty());
     }
 
-    /** Like {@link #startController(String...)}, with more environment and resource limits. A repeated flag wins. */
+    /** Like {@link #startController(String...)}, with environment variables and limits. Flags override the defaults. */
     public Program startController(List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
-        Map<String, String> all = programEnvironment(user(Program.Kind.CONTROLLER), "controller");
+        Map<String, String> all = componentEnvironment(user(Program.Kind.CONTROLLER), "controller");
         all.putAll(environment);
         List<String> allFlags = new ArrayList<>(List.of("--webhook-mode=disabled"));
         allFlags.addAll(flags);
@@ -351,12 +351,12 @@ public final class Lab implements AutoCloseable {
         return startSpeaker(node, List.of(flags), Map.of(), Optional.empty());
     }
 
-    /** Like {@link #startSpeaker(Node, String...)}, with more environment and resource limits. */
+    /** Like {@link #startSpeaker(Node, String...)}, with environment variables and resource limits. */
     public Program startSpeaker(
             Node node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         node.deleteSpeakerPod(namespace);
         node.addSpeakerPod(namespace);
-        Map<String, String> all = programEnvironment(user(Program.Kind.SPEAKER), node.speakerPod());
+        Map<String, String> all = componentEnvironment(user(Program.Kind.SPEAKER), node.speakerPod());
         all.put("METALLB_NODE_NAME", node.name());
         all.putAll(gossip.environment(node));
         all.putAll(environment);
@@ -367,7 +367,7 @@ public final class Lab implements AutoCloseable {
                 dist);
     }
 
-    private Map<String, String> programEnvironment(String user, String pod) {
+    private Map<String, String> componentEnvironment(String user, String pod) {
         Map<String, String> environment = new HashMap<>(apiServer.podEnvironment(user));
         environment.put("METALLB_NAMESPACE", namespace);
         environment.put("METALLB_POD_NAME", pod);

@@ -59,7 +59,7 @@ final class OsvClient {
         dependencies.forEach(dependency -> pending.add(new Query(dependency, "")));
         for (int requests = 0; !pending.isEmpty(); requests++) {
             if (requests == MAX_REQUESTS) {
-                throw new IOException("no end of pages after " + MAX_REQUESTS);
+                throw new IOException("pagination did not end; requests sent: " + MAX_REQUESTS);
             }
             List<Query> batch = new ArrayList<>();
             while (batch.size() < MAX_BATCH_SIZE && !pending.isEmpty()) {
@@ -130,7 +130,7 @@ final class OsvClient {
             throw new IOException("no JSON: " + e.getOriginalMessage(), e);
         } catch (TimeoutException e) {
             future.cancel(true);
-            throw new IOException("no answer within " + timeout.toSeconds() + " s", e);
+            throw new IOException("no response within " + timeout.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e);
         } catch (InterruptedException e) {

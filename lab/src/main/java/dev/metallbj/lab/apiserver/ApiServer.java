@@ -182,12 +182,12 @@ public final class ApiServer implements AutoCloseable {
 
     /** Copies etcd's data, like a snapshot. Call it while the server is stopped. */
     public StoreCopy copyStore() {
-        return StoreCopy.of(storeFolder());
+        return StoreCopy.of(storeDirectory());
     }
 
     /** Restores etcd's data from a copy. Call it while the server is stopped. */
     public void restoreStore(StoreCopy copy) {
-        copy.restore(storeFolder());
+        copy.restore(storeDirectory());
     }
 
     /** Makes the next start create a new CA and serving certificate. Call it while the server is stopped. */
@@ -197,7 +197,7 @@ public final class ApiServer implements AutoCloseable {
         Files.delete(directory.resolve("apiserver.key"));
     }
 
-    private Path storeFolder() {
+    private Path storeDirectory() {
         return directory.resolve("etcd");
     }
 
@@ -292,8 +292,8 @@ public final class ApiServer implements AutoCloseable {
     /** Returns the current resourceVersion, which every write to any object increments. The request is cheap. */
     public long revision() {
         // Events have no watch cache, so this request reads from etcd.
-        String answer = client().raw("/api/v1/namespaces/default/events?limit=1");
-        EventList list = client().getKubernetesSerialization().unmarshal(answer, EventList.class);
+        String response = client().raw("/api/v1/namespaces/default/events?limit=1");
+        EventList list = client().getKubernetesSerialization().unmarshal(response, EventList.class);
         return Long.parseLong(list.getMetadata().getResourceVersion());
     }
 
@@ -338,7 +338,7 @@ public final class ApiServer implements AutoCloseable {
         String peers = "http://127.0.0.1:" + (endpoint.etcdPort() + 1);
         return List.of(
                 binaries.etcd().toString(),
-                "--data-dir=" + storeFolder(),
+                "--data-dir=" + storeDirectory(),
                 "--listen-client-urls=" + clients,
                 "--advertise-client-urls=" + clients,
                 "--listen-peer-urls=" + peers,

@@ -64,7 +64,7 @@ record Endpoint(
                     "https://" + (isV4 ? address : "[" + address + "]") + ":" + SEGMENT_PORT,
                     Optional.of(relay));
         } catch (IOException e) {
-            throw new UncheckedIOException("no relay to the API server", e);
+            throw new UncheckedIOException("cannot start the relay to the API server", e);
         }
     }
 

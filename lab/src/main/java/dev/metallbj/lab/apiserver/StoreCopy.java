@@ -38,9 +38,7 @@ public final class StoreCopy {
         }
     }
 
-    /**
-     * @param target an existing, empty directory
-     */
+    /** Copies a directory's contents to {@code target}, which must exist and be empty. */
     private static void copyInto(Path target, Path source) throws IOException {
         for (Path file : listContents(source).sorted().toList()) {
             Files.copy(file, target.resolve(source.relativize(file)));

@@ -26,12 +26,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A headless Chromium with one page, in a network namespace: it reaches what is in there and nothing else. One thread. */
+/**
+ * A headless Chromium with one page. It runs in a network namespace and can reach nothing outside it. Not thread-safe.
+ */
 public final class Browser implements AutoCloseable {
-    private static final String PROGRAM = "chromium";
+    private static final String COMMAND = "chromium";
     private static final Pattern LISTENING =
             Pattern.compile("DevTools listening on ws://127\\.0\\.0\\.1:(\\d+)(/\\S+)");
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final Child process;
     private final Relay relay;
@@ -50,15 +52,15 @@ public final class Browser implements AutoCloseable {
                 .asText();
     }
 
-    /** Why there is no browser here, with what would help; empty if there is one. */
+    /** Returns the reason why the browser cannot run, with a suggested fix, or empty if it can. */
     public static Optional<String> missing() {
-        return Commands.find(PROGRAM).isPresent()
+        return Commands.find(COMMAND).isPresent()
                 ? Optional.empty()
-                : Optional.of("program " + PROGRAM + " is missing; Debian: apt-get install chromium");
+                : Optional.of("the command " + COMMAND + " is missing; Debian: apt-get install chromium");
     }
 
     /**
-     * Starts it with an empty profile; ends with the run at the latest.
+     * Starts the browser with an empty profile. It is stopped at the end of the run at the latest.
      *
      * @throws IllegalStateException if it does not start within a minute
      */
@@ -66,9 +68,9 @@ public final class Browser implements AutoCloseable {
         CompletableFuture<Matcher> listening = new CompletableFuture<>();
         Path profile = processes.run().folder().resolve("browser");
         List<String> argv = List.of(
-                PROGRAM,
+                COMMAND,
                 "--headless",
-                "--no-sandbox", // it is root
+                "--no-sandbox", // Chromium's sandbox does not support root
                 "--disable-gpu",
                 "--disable-dev-shm-usage",
                 "--disable-quic",
@@ -87,7 +89,7 @@ public final class Browser implements AutoCloseable {
                     }
                 }));
         try {
-            Matcher where = listening.get(START_LIMIT.toSeconds(), TimeUnit.SECONDS);
+            Matcher where = listening.get(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             int port = Integer.parseInt(where.group(1));
             Relay relay = Relay.start(namespace, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return new Browser(process, relay, where.group(2));
@@ -95,16 +97,16 @@ public final class Browser implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("no browser; its output ends with:\n" + process.logTail(10), e);
+            throw new IllegalStateException("the browser did not start; its output ends with:\n" + process.logTail(10), e);
         } catch (IOException e) {
-            throw new UncheckedIOException("no relay to the browser", e);
+            throw new UncheckedIOException("cannot start the relay to the browser", e);
         }
     }
 
-    /** What a page is shown on. */
+    /** The viewport size in pixels, and the color scheme. */
     public record Screen(int width, int height, boolean isDark) {}
 
-    /** From now on the page is shown so, without motion. */
+    /** Emulates a screen, with animations disabled. */
     public void show(Screen screen) {
         send(
                 "Emulation.setDeviceMetricsOverride",
@@ -115,15 +117,15 @@ public final class Browser implements AutoCloseable {
         send("Emulation.setEmulatedMedia", Map.of("features", features));
     }
 
-    /** Goes to an address; returns when its answer has begun, or there is none. */
+    /** Navigates to a URL, and returns once the response has started or the request has failed. */
     public void open(String url) {
         send("Page.navigate", Map.of("url", url));
     }
 
     /**
-     * The value of a JavaScript expression in the page; of a promise, what it becomes.
+     * Evaluates a JavaScript expression in the page. If the result is a promise, waits for its value.
      *
-     * @throws IllegalStateException if it throws
+     * @throws IllegalStateException if the expression throws
      */
     public JsonNode evaluate(String expression) {
         JsonNode result =
@@ -135,19 +137,19 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Waits until a JavaScript expression is true; one that throws is not, as on a page that is still to come.
+     * Waits until a JavaScript expression is true. An exception counts as false, because the page may still be loading.
      *
-     * @throws IllegalStateException if it is not within {@code limit}; the message has the text of the page
+     * @throws IllegalStateException on timeout; the message includes the page's text
      */
     public void await(String expression, Duration limit) {
-        String asked = "(() => { try { return " + expression + " } catch { return false } })()";
-        if (!Await.until(limit, () -> evaluate(asked).asBoolean())) {
-            throw new IllegalStateException("not within " + limit.toMillis() + " ms: " + expression
-                    + "; the page says:\n" + evaluate("document.body.innerText").asText());
+        String guarded = "(() => { try { return " + expression + " } catch { return false } })()";
+        if (!Await.until(limit, () -> evaluate(guarded).asBoolean())) {
+            throw new IllegalStateException("still false after " + limit.toMillis() + " ms: " + expression
+                    + "; the page shows:\n" + evaluate("document.body.innerText").asText());
         }
     }
 
-    /** What is seen of the page, as WebP. */
+    /** Takes a screenshot of the viewport in WebP format. */
     public byte[] picture() {
         String data = send("Page.captureScreenshot", Map.of("format", "webp", "quality", 80))
                 .get("data")
@@ -168,7 +170,7 @@ public final class Browser implements AutoCloseable {
         return devTools.send(page, method, parameters);
     }
 
-    /** Ends it; may be repeated. */
+    /** Stops the browser. Idempotent. */
     @Override
     public void close() {
         devTools.close();
@@ -176,7 +178,7 @@ public final class Browser implements AutoCloseable {
         try {
             relay.close();
         } catch (IOException e) {
-            // Its sockets are closed all the same.
+            // The relay's sockets are closed anyway.
         }
     }
 }

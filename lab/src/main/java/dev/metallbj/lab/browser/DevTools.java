@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Commands to a Chromium and their results, by WebSocket. Commands come from one thread at a time. */
+/** A WebSocket client for the Chrome DevTools Protocol. Send commands from one thread at a time. */
 final class DevTools implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -26,12 +26,12 @@ final class DevTools implements AutoCloseable {
     private final Map<Integer, CompletableFuture<JsonNode>> results = new ConcurrentHashMap<>();
     private int lastId;
 
-    /** @param uri as the browser prints it, of the browser itself */
+    /** Connects to the DevTools URI that the browser prints at startup. */
     DevTools(URI uri) {
         this.socket = await("the connection", http.newWebSocketBuilder().buildAsync(uri, new Receiver()));
     }
 
-    /** Puts messages together and gives each result to who waits for it; events are left alone. */
+    /** Reassembles messages and completes the future of each result. Ignores events. */
     private final class Receiver implements WebSocket.Listener {
         private final StringBuilder message = new StringBuilder();
 
@@ -54,17 +54,17 @@ final class DevTools implements AutoCloseable {
 
     private void receive(String message) {
         try {
-            JsonNode answer = JSON.readTree(message);
+            JsonNode response = JSON.readTree(message);
             CompletableFuture<JsonNode> result =
-                    results.remove(answer.path("id").asInt());
+                    results.remove(response.path("id").asInt());
             if (result == null) {
                 return;
             }
-            if (answer.has("error")) {
+            if (response.has("error")) {
                 result.completeExceptionally(
-                        new IllegalStateException(answer.get("error").toString()));
+                        new IllegalStateException(response.get("error").toString()));
             } else {
-                result.complete(answer.path("result"));
+                result.complete(response.path("result"));
             }
         } catch (JsonProcessingException e) {
             results.values().forEach(result -> result.completeExceptionally(e));
@@ -74,8 +74,8 @@ final class DevTools implements AutoCloseable {
     /**
      * Sends a command and waits for its result.
      *
-     * @param session of a page; empty for the browser itself
-     * @throws IllegalStateException if it fails, or takes longer than 30 s
+     * @param session a page's session ID, or empty for the browser itself
+     * @throws IllegalStateException if the command fails or takes longer than 30 s
      */
     JsonNode send(String session, String method, Map<String, ?> parameters) {
         int id = ++lastId;
@@ -92,12 +92,12 @@ final class DevTools implements AutoCloseable {
 
     private static <T> T await(String what, CompletableFuture<T> future) {
         try {
-            return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the browser did not do it: " + what, e);
+            throw new IllegalStateException("DevTools request failed: " + what, e);
         }
     }
 

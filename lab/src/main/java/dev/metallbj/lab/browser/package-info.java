@@ -1,7 +1,7 @@
 /**
- * A real browser that looks at a page inside the lab, for tests and pictures.
+ * Drives a real browser inside the lab through the Chrome DevTools Protocol, for tests and screenshots.
  *
- * <p>Owns the browser's process and the connection to it. Not pure. Knows nothing of the pages. Source: the Chrome DevTools Protocol.
+ * <p>Owns the browser process and the connection to it. Not pure. Does not depend on any particular page.
  */
 @NullMarked
 package dev.metallbj.lab.browser;

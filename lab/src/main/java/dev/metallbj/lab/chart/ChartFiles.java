@@ -27,7 +27,7 @@ public final class ChartFiles {
     private final Path chart;
     private final Helm helm;
 
-    /** @param helm renders the manifests */
+    /** Creates a generator that renders the manifests with {@code helm}. */
     public ChartFiles(Helm helm) {
         this.root = ProjectFiles.root();
         this.chart = root.resolve("helm/metallb");

@@ -74,12 +74,12 @@ public final class Helm {
      * @throws IllegalStateException if the exit code is not 0; the message includes standard error
      */
     public String run(String... arguments) {
-        Answer answer = ask(arguments);
-        if (answer.code != 0) {
+        Answer result = ask(arguments);
+        if (result.code != 0) {
             throw new IllegalStateException(
-                    "helm " + String.join(" ", arguments) + " exited with " + answer.code + ": " + answer.errors);
+                    "helm " + String.join(" ", arguments) + " exited with " + result.code + ": " + result.errors);
         }
-        return answer.output;
+        return result.output;
     }
 
     /** Runs Helm and returns the result, even if it fails. */

@@ -35,6 +35,8 @@ final class ValuesSchema {
     private final TreeMap<String, Key> keys = new TreeMap<>();
 
     /**
+     * Reads the schema.
+     *
      * @throws UncheckedIOException if the file cannot be read
      */
     static ValuesSchema read(Path file) {

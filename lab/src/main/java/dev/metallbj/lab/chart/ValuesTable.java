@@ -8,9 +8,7 @@ final class ValuesTable {
     private final ValuesSchema schema;
     private final Map<String, Object> defaults;
 
-    /**
-     * @param defaults the content of {@code values.yaml}
-     */
+    /** Creates the generator. {@code defaults} is the content of {@code values.yaml}. */
     ValuesTable(ValuesSchema schema, Map<String, Object> defaults) {
         this.schema = schema;
         this.defaults = defaults;

@@ -44,7 +44,7 @@ public final class Cluster implements AutoCloseable {
         this.run = run;
         this.binaries = Binaries.cluster();
         Processes processes = new Processes(run);
-        progress.accept("building the segment");
+        progress.accept("creating the network segment");
         this.segment = hasV4 ? Segment.create(run) : Segment.createWithoutV4(run);
         this.client = new Client(segment.addClient("client", 0), run);
         List<Host> hosts = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class Cluster implements AutoCloseable {
 
     private static Cluster start(int nodes, boolean hasV4, List<Path> images, Consumer<String> progress) {
         ClusterRequirements.check().ifPresent(reason -> {
-            throw new IllegalStateException("no cluster on this machine: " + reason);
+            throw new IllegalStateException("cannot run a cluster on this machine: " + reason);
         });
         Path own = BuildScript.run("lab/cluster/images/build.sh");
         List<Path> all = new ArrayList<>(List.of(own.resolve("pause.tar"), own.resolve("echo.tar")));

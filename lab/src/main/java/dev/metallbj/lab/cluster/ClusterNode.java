@@ -70,7 +70,7 @@ public final class ClusterNode {
             environment.put("KUBERNETES_PROGRAMS", binaries.toString());
             return new ClusterNode(host, processes, directory, environment);
         } catch (IOException e) {
-            throw new UncheckedIOException("no directory for " + host, e);
+            throw new UncheckedIOException("cannot create the directory of " + host, e);
         }
     }
 

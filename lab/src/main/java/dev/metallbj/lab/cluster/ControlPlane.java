@@ -69,7 +69,9 @@ final class ControlPlane {
     }
 
     /**
-     * @throws IllegalStateException if a process has exited; the message includes the end of its log
+     * Checks that the controller manager and the scheduler are running.
+     *
+     * @throws IllegalStateException if one has exited; the message includes the end of its log
      */
     void check() {
         for (Child child : List.of(controllerManager, scheduler)) {

@@ -33,9 +33,9 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/** A speaker's gossip with real sockets on an address of this machine, inside this JVM. Any thread. */
+/** Runs a speaker's gossip in this JVM, with real sockets on a local address. Thread-safe. */
 public final class GossipMember implements AutoCloseable {
-    /** UDP and TCP. */
+    /** The gossip port, for UDP and TCP. */
     public static final int PORT = 7946;
 
     private final String node;
@@ -45,15 +45,15 @@ public final class GossipMember implements AutoCloseable {
     private final MemberlistGossip gossip;
 
     /**
-     * Opens its port and joins.
+     * Opens the port and joins the group.
      *
-     * @param peers the speaker Pods that exist; asked once
+     * @param peers supplies the existing speaker Pods; called once
      */
     public GossipMember(String node, IpAddress address, Encryption encryption, Supplier<Collection<SpeakerPod>> peers) {
         this(node, address, encryption, meta(), peers);
     }
 
-    /** As {@link #GossipMember(String, IpAddress, Encryption, Supplier)}; it says this about itself. */
+    /** Like {@link #GossipMember(String, IpAddress, Encryption, Supplier)}, with the metadata to advertise. */
     public GossipMember(
             String node,
             IpAddress address,
@@ -78,7 +78,7 @@ public final class GossipMember implements AutoCloseable {
         gossip.open();
     }
 
-    /** As long as that of an ordinary node. */
+    /** Returns metadata of a typical size. */
     private static MemberMeta meta() {
         List<MemberMeta.Interface> interfaces = List.of(
                 new MemberMeta.Interface("eth0", MacAddress.parse("02:00:00:00:00:01"), reach("198.51.100.0")),
@@ -95,62 +95,60 @@ public final class GossipMember implements AutoCloseable {
                         NetworkDigest.containing(IpAddress.parse("2001:db8:51::"), 64))));
     }
 
-    /** Its node's name. */
     public String node() {
         return node;
     }
 
-    /** Where it listens. */
+    /** Returns the address that the member listens on. */
     public IpAddress address() {
         return address;
     }
 
-    /** As Kubernetes would list it. */
+    /** Returns the speaker Pod that represents this member. */
     public SpeakerPod pod() {
         return new SpeakerPod(node, List.of(address), "");
     }
 
-    /** What it publishes. */
+    /** Returns the member's current view of the group. */
     public Group group() {
         return gossip.group();
     }
 
     /**
-     * Waits until each of these counts so many others live.
+     * Waits until each member sees {@code others} other members alive.
      *
-     * @throws IllegalStateException if that takes longer than a minute
+     * @throws IllegalStateException after a minute
      */
     public static void awaitTogether(Collection<GossipMember> members, int others) {
         Await.require(
                 Duration.ofMillis(100),
                 Duration.ofMinutes(1),
                 () -> members.stream().allMatch(member -> member.group().live().size() == others),
-                () -> "not every member counts " + others + " others live: " + members);
+                () -> "not every member sees " + others + " live peers: " + members);
     }
 
-    /** Whether it holds another node for this. */
+    /** Returns whether this member sees another node in the given state. */
     public boolean sees(String other, Status status) {
         Peer peer = group().peers().get(other);
         return peer != null && peer.status() == status;
     }
 
-    /** What a user was told. */
+    /** Returns the problems that the member has reported. */
     public List<GossipProblem> problems() {
         return List.copyOf(problems);
     }
 
     /**
-     * One of its series.
+     * Returns the value of a series, or 0 if it does not exist.
      *
-     * @param series without {@code metallb_memberlist_}; with labels as scraped
-     * @return 0 when there is none
+     * @param series the name without {@code metallb_memberlist_}, with labels as in a scrape
      */
     public double metric(String series) {
         double value = scrape().value("metallb_memberlist_" + series);
         return Double.isNaN(value) ? 0 : value;
     }
 
-    /** The sum of all series whose name begins so. */
+    /** Returns the sum of all series with this prefix after {@code metallb_memberlist_}. */
     public double metrics(String prefix) {
         return scrape().only("metallb_memberlist_" + prefix).series().values().stream()
                 .mapToDouble(Double::doubleValue)
@@ -167,19 +165,15 @@ public final class GossipMember implements AutoCloseable {
         return ExpositionText.parse(text.toString(StandardCharsets.UTF_8));
     }
 
-    /**
-     * Leaves, and closes its port.
-     *
-     * @return whether everybody was told
-     */
+    /** Leaves the group and closes the port. Returns whether the leave completed within two seconds. */
     public boolean leave() throws InterruptedException {
         gossip.leave();
-        boolean told = gossip.awaitLeft(2_000);
+        boolean completed = gossip.awaitLeft(2_000);
         close();
-        return told;
+        return completed;
     }
 
-    /** As a process that is killed: nobody is told. */
+    /** Closes the port without a leave message, like a killed process. */
     @Override
     public void close() {
         gossip.close();

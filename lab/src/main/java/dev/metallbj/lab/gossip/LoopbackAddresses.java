@@ -2,28 +2,30 @@ package dev.metallbj.lab.gossip;
 
 import dev.metallbj.config.IpAddress;
 
-/** Addresses of 127.0.0.0/8 that no other process of the lab uses at the same time: a /16 for each. Any thread. */
+/**
+ * Allocates loopback addresses from a /16 that is chosen by PID, so that concurrent lab processes do not collide.
+ * Thread-safe.
+ */
 public final class LoopbackAddresses {
-    private static final int LAST = 0xfffe;
+    private static final int MAX_ADDRESSES = 0xfffe;
 
     private final int network;
-    private int given;
+    private int allocated;
 
-    /** For this process. */
     public LoopbackAddresses() {
-        // 127.64.0.0 to 127.127.255.255: not those that programs use by habit.
+        // Uses 127.64.0.0 to 127.127.255.255, which avoids the commonly used loopback addresses.
         network = 127 << 24 | 64 << 16 | (int) (ProcessHandle.current().pid() & 0x3f) << 16;
     }
 
     /**
-     * Another one at each call.
+     * Returns an unused address.
      *
-     * @throws IllegalStateException if there are no more
+     * @throws IllegalStateException if none is left
      */
     public synchronized IpAddress next() {
-        if (given == LAST) {
-            throw new IllegalStateException("all loopback addresses are given away");
+        if (allocated == MAX_ADDRESSES) {
+            throw new IllegalStateException("all loopback addresses are in use");
         }
-        return IpAddress.ofV4(network | ++given);
+        return IpAddress.ofV4(network | ++allocated);
     }
 }

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One {@code serf agent}: the original memberlist with its LAN times, as a process on a loopback address. Any thread. */
+/**
+ * Runs {@code serf agent}, which embeds hashicorp/memberlist with its LAN timings, on a loopback address. Thread-safe.
+ */
 public final class Serf {
     private static final int RPC_PORT = 7373;
 
@@ -27,11 +29,11 @@ public final class Serf {
     private int starts;
 
     /**
-     * Starts it and waits until it can be asked.
+     * Starts the agent and waits until its RPC port responds.
      *
-     * @param key 32 bytes; empty for no encryption
-     * @param join whom it joins, again and again until that works; none for nobody
-     * @throws IllegalStateException if it does not come up within some seconds; the message has its output
+     * @param key 32 bytes, or empty for no encryption
+     * @param join the members to join, with retries; may be empty
+     * @throws IllegalStateException if it does not start within 15 s; the message includes its output
      */
     public Serf(Processes processes, String node, IpAddress address, Optional<byte[]> key, IpAddress... join) {
         this.processes = processes;
@@ -41,11 +43,11 @@ public final class Serf {
         this.child = start(join);
     }
 
-    /** Why there can be none, with what would help; empty when there can. */
+    /** Returns the reason why serf cannot run, with a suggested fix, or empty if it can. */
     public static Optional<String> missing() {
         return Commands.find("serf").isPresent()
                 ? Optional.empty()
-                : Optional.of("program serf is missing; Debian: apt-get install serf");
+                : Optional.of("the command serf is missing; Debian: apt-get install serf");
     }
 
     private Child start(IpAddress... join) {
@@ -70,7 +72,7 @@ public final class Serf {
                 Duration.ofSeconds(15),
                 () -> !started.isAlive() || members(started).isPresent());
         if (!up || !started.isAlive()) {
-            throw new IllegalStateException(started.name() + " did not come up: " + started.logTail(10));
+            throw new IllegalStateException(started.name() + " did not start: " + started.logTail(10));
         }
         return started;
     }
@@ -79,22 +81,24 @@ public final class Serf {
         return address + ":" + RPC_PORT;
     }
 
-    /** Its node's name. */
     public String node() {
         return node;
     }
 
-    /** Where it listens. */
+    /** Returns the address that the agent listens on. */
     public IpAddress address() {
         return address;
     }
 
-    /** As Kubernetes would list a MetalLB speaker of that name. */
+    /** Returns the Pod of a MetalLB speaker with this node name and address. */
     public SpeakerPod pod() {
         return new SpeakerPod(node, List.of(address), "");
     }
 
-    /** Node to {@code alive}, {@code leaving}, {@code left} or {@code failed}, this one included; empty while it cannot be asked. */
+    /**
+     * Returns the state of each member, including this one: {@code alive}, {@code leaving}, {@code left} or
+     * {@code failed}. Empty while the agent is unreachable.
+     */
     public Map<String, String> members() {
         return members(child).orElse(Map.of());
     }
@@ -118,33 +122,33 @@ public final class Serf {
         }
     }
 
-    /** Leaves and ends. */
+    /** Leaves the group gracefully and exits. */
     public void leave() {
         Commands.run("serf", "leave", "-rpc-addr=" + rpcAddress());
         child.awaitExit(Duration.ofSeconds(10));
     }
 
-    /** Ends it at once (SIGKILL); nobody is told. */
+    /** Sends SIGKILL, so that no leave message is sent. */
     public void kill() {
         child.kill();
     }
 
-    /** Starts it anew after {@link #kill} or {@link #leave}, under the same name and address. */
+    /** Restarts the agent with the same name and address, after {@link #kill} or {@link #leave}. */
     public void restart(IpAddress... join) {
         child = start(join);
     }
 
-    /** Lets it stand still. */
+    /** Pauses the process (SIGSTOP). */
     public void pause() {
         child.pause();
     }
 
-    /** Lets it go on. */
+    /** Resumes the process (SIGCONT). */
     public void resume() {
         child.resume();
     }
 
-    /** The last lines of its log. */
+    /** Returns the last lines of the log. */
     public String logTail(int lines) {
         return child.logTail(lines);
     }

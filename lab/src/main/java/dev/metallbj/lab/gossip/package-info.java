@@ -1,8 +1,8 @@
 /**
- * Gossip on loopback addresses, without a lab: agents of ours inside this JVM, and Debian's {@code serf}, which embeds the original memberlist, as
- * processes.
+ * Runs gossip members on loopback addresses, without a lab: this project's agents in this JVM, and Debian's
+ * {@code serf}, which embeds hashicorp/memberlist, as processes.
  *
- * <p>Any thread. Not pure. Must not know: API server, namespaces. Source: serf-agent(1).
+ * <p>Thread-safe and not pure. Does not depend on the API server or on network namespaces. See serf-agent(1).
  */
 @NullMarked
 package dev.metallbj.lab.gossip;

@@ -103,7 +103,7 @@ public final class Namespace {
         } catch (InterruptedException e) {
             future.cancel(true);
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while something was done in " + name, e);
+            throw new IllegalStateException("interrupted while a task ran in " + name, e);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof RuntimeException unchecked) {

@@ -15,11 +15,10 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
- * What kube-proxy is on each node: every node takes traffic for the address of every Service, whichever node it reaches, and answers (as
- * with {@code externalTrafficPolicy: Cluster}).
+ * Simulates kube-proxy with {@code externalTrafficPolicy: Cluster}: every node serves the traffic of every Service.
  *
- * <p>A service's address is on the node's {@code lo}, and a kernel on the segment answers ARP only for addresses of the interface asked on
- * (arp_ignore 1), so that who answers is the speaker's decision alone. One thread brings the nodes in step with all Services as they are.
+ * <p>Service IPs are added to each node's {@code lo}. With arp_ignore=1 the kernel does not reply to ARP for them, so
+ * only the speakers decide which node gets the traffic. One thread reconciles the nodes with the Services.
  */
 public final class DataPath implements AutoCloseable {
     private static final long RETRY_MILLIS = 200;
@@ -38,20 +37,20 @@ public final class DataPath implements AutoCloseable {
             this.nodes.add(new NodeDataPath(node));
         }
         this.loop = Thread.ofPlatform().daemon().name("data-path").start(this::run);
-        this.informer = client.services().inAnyNamespace().inform(new Changes());
+        this.informer = client.services().inAnyNamespace().inform(new EventHandler());
     }
 
     /**
-     * Starts it on these nodes.
+     * Starts the data path on these nodes.
      *
-     * @param served which Services; of the others nobody takes the traffic
+     * @param served selects the Services whose traffic is served
      */
     public static DataPath start(List<Node> nodes, KubernetesClient client, Predicate<Service> served)
             throws IOException {
         return new DataPath(nodes, client, served);
     }
 
-    private final class Changes implements ResourceEventHandler<Service> {
+    private final class EventHandler implements ResourceEventHandler<Service> {
         @Override
         public void onAdd(Service service) {
             put(service);
@@ -69,8 +68,8 @@ public final class DataPath implements AutoCloseable {
         }
 
         private void put(Service service) {
-            Set<ServicePort> places = served.test(service) ? ServicePort.of(service) : Set.of();
-            if (!places.equals(services.put(key(service), places))) {
+            Set<ServicePort> ports = served.test(service) ? ServicePort.of(service) : Set.of();
+            if (!ports.equals(services.put(key(service), ports))) {
                 changed.release();
             }
         }
@@ -85,11 +84,11 @@ public final class DataPath implements AutoCloseable {
         while (!closed) {
             changed.acquireUninterruptibly();
             changed.drainPermits();
-            Set<ServicePort> places = new HashSet<>();
-            services.values().forEach(places::addAll);
+            Set<ServicePort> ports = new HashSet<>();
+            services.values().forEach(ports::addAll);
             boolean done = true;
             for (NodeDataPath node : nodes) {
-                done &= closed || node.apply(places);
+                done &= closed || node.apply(ports);
             }
             if (!done) {
                 retryLater();
@@ -106,7 +105,7 @@ public final class DataPath implements AutoCloseable {
         changed.release();
     }
 
-    /** Stops following the Services and stops listening. */
+    /** Stops watching Services and closes all listeners. */
     @Override
     public void close() throws IOException {
         closed = true;
@@ -122,7 +121,7 @@ public final class DataPath implements AutoCloseable {
         }
     }
 
-    /** The data path of one node. Used by the loop's thread only, until it has ended. */
+    /** The data path of one node. Confined to the loop's thread while that runs. */
     private static final class NodeDataPath {
         private final Node node;
         private final Echo echo;
@@ -133,27 +132,27 @@ public final class DataPath implements AutoCloseable {
             this.echo = new Echo(node.host().namespace(), node.name());
         }
 
-        /** Brings the node in step; says whether that succeeded. */
-        boolean apply(Set<ServicePort> places) {
+        /** Reconciles the node's addresses and listeners. Returns false on failure. */
+        boolean apply(Set<ServicePort> ports) {
             Set<String> wanted = new HashSet<>();
-            places.forEach(place -> wanted.add(place.ip()));
+            ports.forEach(place -> wanted.add(place.ip()));
             try {
                 node.host().namespace().ipBatch(lines("addr replace ", wanted, addresses, " nodad"));
-                echo.listenOn(places);
+                echo.listenOn(ports);
                 node.host().namespace().ipBatch(lines("addr del ", addresses, wanted, ""));
                 addresses.clear();
                 addresses.addAll(wanted);
                 return true;
             } catch (IOException | RuntimeException e) {
-                System.err.println("lab: the data path of " + node + " is not as it should be: " + e);
+                System.err.println("lab: the data path of " + node + " could not be updated: " + e);
                 return false;
             }
         }
 
         /**
-         * A command for each address that is in {@code these} and not in {@code others}.
+         * Builds a command for each address that is in {@code these} but not in {@code others}.
          *
-         * @param option for IPv6: without duplicate address detection it can be listened on at once
+         * @param option appended for IPv6; {@code nodad} makes an address usable immediately
          */
         private static List<String> lines(String command, Set<String> these, Set<String> others, String option) {
             List<String> lines = new ArrayList<>();

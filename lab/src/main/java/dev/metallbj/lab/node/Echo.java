@@ -23,18 +23,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Answers on a node's service addresses: HTTP on TCP ports with the node's name as the body, on UDP ports with the node's name, a blank and
- * the datagram that came. One thread for all; {@link #listenOn} and {@link #close} from one other.
+ * Serves a node's Service IPs. TCP ports respond to HTTP with the node's name. UDP ports respond with the node's name,
+ * a space and the request. One thread serves all ports; call {@link #listenOn} and {@link #close} from a single other
+ * thread.
  */
 final class Echo implements AutoCloseable {
-    private static final int LONGEST_MESSAGE = 4_096;
+    private static final int MAX_MESSAGE_BYTES = 4_096;
 
     private final Namespace namespace;
     private final byte[] name;
     private final byte[] httpReply;
     private final Selector selector;
     private final Map<ServicePort, SelectableChannel> listeners = new HashMap<>();
-    private final ByteBuffer buffer = ByteBuffer.allocate(LONGEST_MESSAGE);
+    private final ByteBuffer buffer = ByteBuffer.allocate(MAX_MESSAGE_BYTES);
 
     Echo(Namespace namespace, String nodeName) throws IOException {
         this.namespace = namespace;
@@ -47,21 +48,21 @@ final class Echo implements AutoCloseable {
     }
 
     /**
-     * Listens from now on at exactly these places. The addresses must be there.
+     * Listens on exactly these ports. Their IPs must already be assigned.
      *
-     * @throws IOException if one cannot be listened at; those before are
+     * @throws IOException if a port cannot be bound
      */
-    void listenOn(Collection<ServicePort> places) throws IOException {
+    void listenOn(Collection<ServicePort> ports) throws IOException {
         for (var entry : List.copyOf(listeners.entrySet())) {
-            if (!places.contains(entry.getKey())) {
+            if (!ports.contains(entry.getKey())) {
                 entry.getValue().close();
                 listeners.remove(entry.getKey());
             }
         }
-        // A closed channel keeps its port until the selector has noticed.
+        // A closed channel keeps its port until the next selection.
         selector.wakeup();
         List<ServicePort> added =
-                places.stream().filter(p -> !listeners.containsKey(p)).toList();
+                ports.stream().filter(p -> !listeners.containsKey(p)).toList();
         Map<ServicePort, SelectableChannel> opened = namespace.call(() -> open(added));
         for (var entry : opened.entrySet()) {
             boolean udp = entry.getKey().udp();
@@ -71,9 +72,9 @@ final class Echo implements AutoCloseable {
         selector.wakeup();
     }
 
-    private static Map<ServicePort, SelectableChannel> open(List<ServicePort> places) throws IOException {
+    private static Map<ServicePort, SelectableChannel> open(List<ServicePort> ports) throws IOException {
         Map<ServicePort, SelectableChannel> channels = new HashMap<>();
-        for (ServicePort place : places) {
+        for (ServicePort place : ports) {
             SocketAddress address = new InetSocketAddress(place.ip(), place.port());
             SelectableChannel channel = place.udp()
                     ? DatagramChannel.open().bind(address)
@@ -100,17 +101,17 @@ final class Echo implements AutoCloseable {
         }
     }
 
-    /** One peer that misbehaves must not end the others. */
+    /** Handles errors per key, so that one misbehaving peer does not affect other peers. */
     private void serve(SelectionKey key) {
         try {
             switch (key.channel()) {
                 case ServerSocketChannel listener -> accept(listener);
-                case DatagramChannel udp -> answer(udp);
-                case SocketChannel connection -> answer(connection, (Request) key.attachment());
-                default -> throw new IllegalStateException("nothing else is registered: " + key.channel());
+                case DatagramChannel udp -> respond(udp);
+                case SocketChannel connection -> respond(connection, (Request) key.attachment());
+                default -> throw new IllegalStateException("unexpected channel: " + key.channel());
             }
         } catch (ClosedChannelException | CancelledKeyException e) {
-            // The Service has gone meanwhile.
+            // The Service was deleted in the meantime.
         } catch (IOException e) {
             closeConnection(key.channel());
         }
@@ -124,7 +125,7 @@ final class Echo implements AutoCloseable {
         }
     }
 
-    /** How far a request's header has been read: HTTP ends it with an empty line. */
+    /** Scans a request for the empty line that ends the HTTP header. */
     private static final class Request {
         private static final String END = "\r\n\r\n";
         private int matched;
@@ -142,19 +143,19 @@ final class Echo implements AutoCloseable {
         }
     }
 
-    private void answer(SocketChannel connection, Request request) throws IOException {
+    private void respond(SocketChannel connection, Request request) throws IOException {
         buffer.clear();
         if (connection.read(buffer) < 0) {
             connection.close();
             return;
         }
         if (request.isCompleteWith(buffer.flip())) {
-            connection.write(ByteBuffer.wrap(httpReply)); // a new connection has room for so few bytes
+            connection.write(ByteBuffer.wrap(httpReply)); // always fits into the send buffer
             connection.close();
         }
     }
 
-    private void answer(DatagramChannel udp) throws IOException {
+    private void respond(DatagramChannel udp) throws IOException {
         buffer.clear().put(name);
         SocketAddress peer = udp.receive(buffer);
         if (peer != null) {
@@ -163,17 +164,17 @@ final class Echo implements AutoCloseable {
     }
 
     private static void closeConnection(SelectableChannel channel) {
-        // A listener stays: an ICMP error of one peer is reported on it, and the next peer is fine.
+        // Keep listeners open: they report the ICMP errors of individual peers, and remain usable.
         if (channel instanceof SocketChannel) {
             try {
                 channel.close();
             } catch (IOException e) {
-                // It is closed all the same.
+                // The channel is closed anyway.
             }
         }
     }
 
-    /** Stops listening everywhere and ends the thread. */
+    /** Closes all listeners and stops the thread. */
     @Override
     public void close() throws IOException {
         for (SelectableChannel listener : listeners.values()) {

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 
-/** Writes the EndpointSlice of a Service, as the endpoint-slice controller would from its Pods. Any thread. */
+/** Writes a Service's EndpointSlice in place of the EndpointSlice controller. Thread-safe. */
 public final class EndpointSlices {
     private static final PatchContext APPLY = new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
@@ -27,10 +27,10 @@ public final class EndpointSlices {
     }
 
     /**
-     * Says which Pods are behind a Service from now on, in one slice of its first family.
+     * Replaces a Service's endpoints with one slice of its primary IP family.
      *
-     * @param endpoints may be empty: the slice is there and has none
-     * @throws IllegalArgumentException if there is no such Service
+     * @param endpoints if empty, the slice exists without endpoints
+     * @throws IllegalArgumentException if the Service does not exist
      */
     public void set(String namespace, String service, List<ServiceEndpoint> endpoints) {
         Service object =
@@ -38,7 +38,7 @@ public final class EndpointSlices {
         if (object == null) {
             throw new IllegalArgumentException("no Service " + namespace + "/" + service);
         }
-        // The first one never changes, as the type of a slice.
+        // The primary family is immutable, like a slice's address type.
         String family = object.getSpec().getIpFamilies().getFirst();
         client.discovery()
                 .v1()
@@ -60,7 +60,7 @@ public final class EndpointSlices {
                 .patch(APPLY);
     }
 
-    /** One ready endpoint on each node. */
+    /** Sets one ready endpoint on each of the nodes. */
     public void setReady(String namespace, String service, List<Node> nodes) {
         set(namespace, service, nodes.stream().map(ServiceEndpoint::ready).toList());
     }

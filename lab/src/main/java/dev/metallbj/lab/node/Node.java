@@ -16,19 +16,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A node of the cluster: a machine on the segment, and its objects in the API, which no kubelet makes here. Any thread. */
+/**
+ * A lab node: a host on the segment and its API objects, which this class writes in place of a kubelet. Thread-safe.
+ */
 public final class Node {
     private final String name;
     private final AddressPlan.Addresses addresses;
     private final Optional<Host> host;
     private final KubernetesClient client;
 
-    /** @param client that may write Nodes and Pods; used as long as the node is */
+    /** Creates a node on a host. The client must be allowed to write Nodes and Pods. */
     public Node(Host host, KubernetesClient client) {
         this(host.name(), host.addresses(), Optional.of(host), client);
     }
 
-    /** One that has no machine to itself: {@link #host} must not be asked for. */
+    /** Creates a node without its own host, for which {@link #host} throws. */
     public Node(String name, AddressPlan.Addresses addresses, KubernetesClient client) {
         this(name, addresses, Optional.empty(), client);
     }
@@ -40,22 +42,22 @@ public final class Node {
         this.client = client;
     }
 
-    /** Of the machine and of the Node object. */
+    /** Returns the name of both the host and the Node object. */
     public String name() {
         return name;
     }
 
-    /** Of the machine's first interface. */
+    /** Returns the addresses of the first interface. */
     public AddressPlan.Addresses addresses() {
         return addresses;
     }
 
-    /** The machine itself. */
+    /** Returns the node's host on the segment. */
     public Host host() {
-        return host.orElseThrow(() -> new IllegalStateException(name + " has no machine to itself"));
+        return host.orElseThrow(() -> new IllegalStateException(name + " does not have its own host"));
     }
 
-    /** Makes the Node object: Ready, with the labels and addresses that a kubelet sets. */
+    /** Creates a Ready Node object with the labels and addresses that a kubelet sets. */
     public void register(Map<String, String> labels) {
         client.nodes()
                 .resource(new NodeBuilder()
@@ -67,7 +69,7 @@ public final class Node {
                         .endMetadata()
                         .build())
                 .create();
-        // The API server adds a taint to a new node, which a controller removes once it is Ready.
+        // The API server taints a new node, and the lab has no controller that removes the taint.
         edit(node -> node.editOrNewSpec().withTaints().endSpec());
         editStatus(node -> {
             var status = node.editOrNewStatus();
@@ -87,13 +89,13 @@ public final class Node {
         edit(node -> node.editMetadata().removeFromLabels(key).endMetadata());
     }
 
-    /** Marks it as one that no new Pods go to ({@code kubectl cordon}), or takes the mark away. */
+    /** Cordons or uncordons the node. */
     public void setUnschedulable(boolean unschedulable) {
         edit(node -> node.editOrNewSpec().withUnschedulable(unschedulable).endSpec());
     }
 
     /**
-     * Sets a condition, as {@code Ready} or {@code NetworkUnavailable}.
+     * Sets a condition such as {@code Ready} or {@code NetworkUnavailable}.
      *
      * @param status {@code True}, {@code False} or {@code Unknown}
      */
@@ -113,17 +115,17 @@ public final class Node {
         });
     }
 
-    /** Name of the speaker's Pod on this node. */
+    /** Returns the name of this node's speaker Pod. */
     public String speakerPod() {
         return "speaker-" + name();
     }
 
-    /** Makes the object of the speaker's Pod, running, as the DaemonSet and the kubelet would. */
+    /** Creates a running speaker Pod object, as the DaemonSet controller and the kubelet would. */
     public void addSpeakerPod(String namespace) {
         addSpeakerPod(namespace, SpeakerImage.OURS);
     }
 
-    /** As {@link #addSpeakerPod(String)}, for another program: an original speaker, or one of another version. */
+    /** Like {@link #addSpeakerPod(String)}, with another image, such as MetalLB's or another version's. */
     public void addSpeakerPod(String namespace, SpeakerImage image) {
         client.pods()
                 .inNamespace(namespace)
@@ -163,7 +165,7 @@ public final class Node {
                         .build());
     }
 
-    /** Deletes the object of the speaker's Pod at once; no kubelet has to confirm it. */
+    /** Deletes the speaker Pod immediately, without a grace period. */
     public void deleteSpeakerPod(String namespace) {
         client.pods()
                 .inNamespace(namespace)
@@ -173,8 +175,8 @@ public final class Node {
     }
 
     /**
-     * Tells the speaker's Pod to end, as a rolling update does: its object gets a {@code deletionTimestamp}, and stays until {@link #deleteSpeakerPod},
-     * since no kubelet says that it has ended.
+     * Starts terminating the speaker Pod, as in a rolling update. It keeps its {@code deletionTimestamp} until
+     * {@link #deleteSpeakerPod}, because no kubelet confirms the termination.
      */
     public void endSpeakerPod(String namespace) {
         client.pods().inNamespace(namespace).withName(speakerPod()).delete();

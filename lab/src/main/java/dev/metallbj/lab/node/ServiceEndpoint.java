@@ -1,25 +1,18 @@
 package dev.metallbj.lab.node;
 
-/**
- * One Pod behind a Service, as an EndpointSlice tells it.
- *
- * @param node where it runs
- * @param ready takes new connections
- * @param serving could, were it not for terminating
- * @param terminating is being deleted
- */
+/** One endpoint of a Service, with the conditions of an EndpointSlice. */
 public record ServiceEndpoint(Node node, boolean ready, boolean serving, boolean terminating) {
-    /** Up and running. */
+    /** Returns a ready endpoint. */
     public static ServiceEndpoint ready(Node node) {
         return new ServiceEndpoint(node, true, true, false);
     }
 
-    /** Started, and not able to take connections. */
+    /** Returns an endpoint that has started but is not ready. */
     public static ServiceEndpoint notReady(Node node) {
         return new ServiceEndpoint(node, false, false, false);
     }
 
-    /** Being deleted, and able to take connections until it is. */
+    /** Returns a terminating endpoint that is still serving. */
     public static ServiceEndpoint terminating(Node node) {
         return new ServiceEndpoint(node, false, true, true);
     }

@@ -7,21 +7,21 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 
-/** Where a Service's addresses are at home, as a user says it. */
+/** Sets a Service's home node with the annotation, as a user does. */
 public final class ServiceHome {
     private static final String ANNOTATION = "metallb.io/home";
 
     private ServiceHome() {}
 
     /**
-     * Says it, and so that it counts as said just now: the node takes the addresses back if it can announce them.
+     * Sets the annotation as a new request, so that the node takes the IPs back if it can announce them.
      *
-     * @throws IllegalArgumentException if there is no such Service
+     * @throws IllegalArgumentException if the Service does not exist
      */
     public static void set(KubernetesClient client, String namespace, String service, Node node) {
         ServiceResource<Service> resource =
                 client.services().inNamespace(namespace).withName(service);
-        // Removed first: what is written again changes nothing, not even the Service's revision.
+        // Remove it first, because writing the same value would not even change the resourceVersion.
         for (String value : List.of("null", '"' + node.name() + '"')) {
             Service written = resource.patch(
                     PatchContext.of(PatchType.JSON_MERGE),

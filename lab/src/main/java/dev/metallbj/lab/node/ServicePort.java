@@ -6,18 +6,16 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * One place where a Service is reached from outside.
+ * An external IP and port of a Service.
  *
- * @param ip of status.loadBalancer.ingress
- * @param port of spec.ports
- * @param udp else TCP; SCTP has no data path here
+ * @param udp true for UDP and false for TCP; the lab does not serve SCTP
  */
 record ServicePort(String ip, int port, boolean udp) {
-    /** All of a Service. */
+    /** Returns all combinations of a Service's ingress IPs and ports. */
     static Set<ServicePort> of(Service service) {
-        Set<ServicePort> places = new HashSet<>();
+        Set<ServicePort> ports = new HashSet<>();
         if (service.getStatus() == null || service.getStatus().getLoadBalancer() == null) {
-            return places;
+            return ports;
         }
         for (LoadBalancerIngress ingress : service.getStatus().getLoadBalancer().getIngress()) {
             if (ingress.getIp() == null) {
@@ -25,10 +23,10 @@ record ServicePort(String ip, int port, boolean udp) {
             }
             for (var port : service.getSpec().getPorts()) {
                 if (!"SCTP".equals(port.getProtocol())) {
-                    places.add(new ServicePort(ingress.getIp(), port.getPort(), "UDP".equals(port.getProtocol())));
+                    ports.add(new ServicePort(ingress.getIp(), port.getPort(), "UDP".equals(port.getProtocol())));
                 }
             }
         }
-        return places;
+        return ports;
     }
 }

@@ -4,21 +4,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a speaker's Pod tells of its program: by this others know the version of an original MetalLB speaker (behaviour 5, rule sets).
+ * The image and version label of a speaker Pod, from which other speakers infer the version of a MetalLB speaker
+ * (behaviour 5, rule sets).
  *
- * @param image of the container, with its tag
- * @param version label {@code app.kubernetes.io/version}
+ * @param image the container image with its tag
+ * @param version the label {@code app.kubernetes.io/version}
  */
 public record SpeakerImage(String image, Optional<String> version) {
-    /** This project's. */
+    /** This project's image. */
     public static final SpeakerImage OURS = new SpeakerImage("metallb-java/speaker", Optional.empty());
 
-    /** MetalLB's, which has its version in the tag alone. */
+    /** Returns MetalLB's image, with the version only in its tag. */
     public static SpeakerImage original(String version) {
         return new SpeakerImage("quay.io/metallb/speaker:v" + version, Optional.empty());
     }
 
-    /** With the label. */
+    /** Returns a copy with the version label. */
     public SpeakerImage labelled(String label) {
         return new SpeakerImage(image, Optional.of(label));
     }

@@ -1,10 +1,9 @@
 /**
- * What a kubelet, kube-proxy and a user's Pods would be on each node: its Node and Pod objects, its endpoints, and a data path that takes
- * the traffic of service addresses and answers with the node's name.
+ * Simulates the kubelet, kube-proxy and application Pods of each node: its Node and Pod objects, its endpoints, and a
+ * data path that responds on Service IPs with the node's name.
  *
- * <p>Owns the nodes' objects in the API, the service addresses on their loopback interfaces, and the listeners behind them; one thread per
- * node answers, one thread keeps the data path in step with the Services. Not pure. Source: kube-proxy's behaviour for LoadBalancer
- * addresses.
+ * <p>Owns those API objects, the Service IPs on the nodes' loopback interfaces, and their listeners. One thread per
+ * node serves traffic, and one reconciles the data path with the Services. Not pure.
  */
 @NullMarked
 package dev.metallbj.lab.node;

@@ -23,17 +23,17 @@ public final class AnswerProbe implements AutoCloseable {
 
     private final Client client;
     private final IpAddress ip;
-    private final Questions questions;
+    private final Questions requests;
     private final FrameReader reader;
     private final KernelClock clock = new KernelClock();
     private final Metronome metronome;
     private final Thread sender;
     private volatile boolean closed;
 
-    private AnswerProbe(Client client, IpAddress ip, Questions questions, FrameReader reader, Duration interval) {
+    private AnswerProbe(Client client, IpAddress ip, Questions requests, FrameReader reader, Duration interval) {
         this.client = client;
         this.ip = ip;
-        this.questions = questions;
+        this.requests = requests;
         this.reader = reader;
         this.metronome = new Metronome(interval.toNanos());
         this.sender = Thread.ofPlatform().daemon().name("answer-probe").unstarted(this::send);
@@ -50,13 +50,13 @@ public final class AnswerProbe implements AutoCloseable {
      * @param interval at least 0.5 ms, so that a source MAC is reused only after its last request has timed out
      */
     public static AnswerProbe start(Client client, String ip, Duration interval) {
-        Questions questions = new Questions(ANSWER_LIMIT);
+        Questions requests = new Questions(ANSWER_LIMIT);
         var port = client.host().port();
         IpAddress address = IpAddress.parse(ip);
-        String filter = (address.isV4() ? "arp and " : "icmp6 and ") + questions.filter();
+        String filter = (address.isV4() ? "arp and " : "icmp6 and ") + requests.filter();
         FrameReader reader =
                 FrameReader.open(client.host().namespace(), port.interfaceName(), filter, "answer-probe-answers");
-        AnswerProbe probe = new AnswerProbe(client, address, questions, reader, interval);
+        AnswerProbe probe = new AnswerProbe(client, address, requests, reader, interval);
         reader.start(probe::read);
         probe.sender.start();
         return probe;
@@ -65,7 +65,7 @@ public final class AnswerProbe implements AutoCloseable {
     private void send() {
         while (!closed) {
             metronome.await();
-            byte[] request = request(questions.next());
+            byte[] request = request(requests.next());
             try {
                 client.inject(request);
             } catch (IllegalStateException e) {
@@ -93,25 +93,25 @@ public final class AnswerProbe implements AutoCloseable {
         }
     }
 
-    private void note(ArpPacket packet, long at) {
+    private void record(ArpPacket packet, long at) {
         if (packet.operation() == ArpView.REQUEST) {
-            questions.sent(packet.source(), at);
+            requests.sent(packet.source(), at);
         } else if (packet.senderIp().equals(ip)) {
-            questions.answered(packet.destination(), packet.senderMac(), at);
+            requests.answered(packet.destination(), packet.senderMac(), at);
         }
     }
 
-    private void note(Ndp message, long at) {
+    private void record(Ndp message, long at) {
         if (message.type() == Ndp.SOLICITATION) {
-            questions.sent(message.source(), at);
+            requests.sent(message.source(), at);
         } else if (message.solicited()) {
-            questions.answered(message.destination(), message.linkLayerAddress().orElse(message.source()), at);
+            requests.answered(message.destination(), message.linkLayerAddress().orElse(message.source()), at);
         }
     }
 
     /** Returns the results so far, except for the latest requests, which may still get a reply. */
     public AnswerReport report() {
-        return questions.report();
+        return requests.report();
     }
 
     /** Stops the probe. Reports remain available. Idempotent. */

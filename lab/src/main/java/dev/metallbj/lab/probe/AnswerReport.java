@@ -82,7 +82,7 @@ public record AnswerReport(List<Question> questions) {
         return all;
     }
 
-    /** Covers the whole report. If the IP may have moved twice, select one move with {@link #between} first. */
+    /** Returns the requests with replies from several nodes. Use {@link #between} first to select a single move. */
     public Doubled doubled() {
         List<Question> doubled =
                 questions.stream().filter(q -> q.macs().size() > 1).toList();
@@ -149,7 +149,7 @@ public record AnswerReport(List<Question> questions) {
     }
 
     /**
-     * Formats a timeline of the replies, such as {@code 0-35 ms 02:..., 40-55 ms nobody, ...}.
+     * Formats a timeline of the replies, such as {@code 0-35 ms 02:..., 40-55 ms no reply, ...}.
      *
      * @param begin the time that is shown as 0
      */
@@ -157,7 +157,7 @@ public record AnswerReport(List<Question> questions) {
         List<Tenure<String>> parts = new ArrayList<>();
         for (Question question : questions) {
             String who = question.answers.isEmpty()
-                    ? "nobody"
+                    ? "no reply"
                     : question.macs().stream()
                             .sorted()
                             .map(MacAddress::toString)
@@ -181,9 +181,9 @@ public record AnswerReport(List<Question> questions) {
     @Override
     public String toString() {
         Doubled doubled = doubled();
-        return sent() + " requests, " + unanswered() + " unanswered, " + doubled.count + " answered by two within "
-                + doubled.duration.toMillis() + " ms, own largest gap "
-                + largestGap().toMillis() + " ms, answered by "
+        return sent() + " requests, " + unanswered() + " unanswered, " + doubled.count + " with duplicate replies within "
+                + doubled.duration.toMillis() + " ms, largest client-side gap "
+                + largestGap().toMillis() + " ms, replies from "
                 + answerers();
     }
 }

@@ -48,13 +48,13 @@ public final class ArpResponder implements AutoCloseable {
             boolean claim = question.senderIp().equals(ip);
             if (!claim && !question.senderMac().equals(mac)) {
                 injector.send(new ArpPacket(
-                                question.senderMac(),
+                                request.senderMac(),
                                 mac,
                                 ArpView.REPLY,
                                 mac,
                                 ip,
-                                question.senderMac(),
-                                question.senderIp())
+                                request.senderMac(),
+                                request.senderIp())
                         .encode());
                 answered.incrementAndGet();
             }

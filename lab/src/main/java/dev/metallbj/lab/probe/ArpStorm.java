@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * millisecond, for announced and unannounced IPs. Runs its own thread until it is closed.
  */
 public final class ArpStorm implements AutoCloseable {
-    private static final long BEAT_NANOS = 1_000_000;
+    private static final long BATCH_INTERVAL_NANOS = 1_000_000;
 
     /**
      * One part of the traffic.
@@ -59,7 +59,7 @@ public final class ArpStorm implements AutoCloseable {
     }
 
     private void run() {
-        Metronome metronome = new Metronome(BEAT_NANOS);
+        Metronome metronome = new Metronome(BATCH_INTERVAL_NANOS);
         while (!closed) {
             metronome.await();
             for (Stream stream : streams) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArpTimer implements AutoCloseable {
     private final Client client;
     private final FrameReader reader;
-    private @Nullable IpAddress asked;
+    private @Nullable IpAddress target;
     private long sentNanos;
     private long answeredNanos;
 
@@ -41,7 +41,7 @@ public final class ArpTimer implements AutoCloseable {
      * @return the latency, or empty if no reply arrived
      */
     public synchronized Optional<Duration> ask(IpAddress ip, Duration limit) {
-        asked = ip;
+        target = ip;
         sentNanos = 0;
         answeredNanos = 0;
         client.inject(client.arpRequest(ip));
@@ -55,12 +55,12 @@ public final class ArpTimer implements AutoCloseable {
         ArpPacket.of(frame).ifPresent(packet -> note(packet, KernelClock.epochNanos(stamp)));
     }
 
-    private synchronized void note(ArpPacket packet, long nanos) {
+    private synchronized void record(ArpPacket packet, long nanos) {
         if (packet.operation() == ArpView.REQUEST) {
-            if (packet.targetIp().equals(asked) && packet.senderMac().equals(client.mac())) {
+            if (packet.targetIp().equals(target) && packet.senderMac().equals(client.mac())) {
                 sentNanos = nanos;
             }
-        } else if (packet.senderIp().equals(asked) && packet.targetMac().equals(client.mac()) && answeredNanos == 0) {
+        } else if (packet.senderIp().equals(target) && packet.targetMac().equals(client.mac()) && answeredNanos == 0) {
             answeredNanos = nanos;
             notifyAll();
         }

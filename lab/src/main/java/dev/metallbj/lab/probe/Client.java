@@ -26,7 +26,7 @@ public final class Client {
     private final Host host;
     private final Injector injector;
 
-    /** @param run closes the client when it ends */
+    /** Creates a client that is closed when the run ends. */
     public Client(Host host, Run run) {
         this.host = host;
         this.injector = Injector.open(host.namespace(), host.port().interfaceName());

@@ -63,7 +63,7 @@ final class FrameReader implements AutoCloseable {
             return new FrameReader(handle, threadName);
         } catch (PcapNativeException | NotOpenException e) {
             throw new IllegalStateException(
-                    "no capture of \"" + filter + "\" on " + interfaceName + " in " + namespace, e);
+                    "cannot capture \"" + filter + "\" on " + interfaceName + " in " + namespace, e);
         }
     }
 

@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
  */
 final class HeldConnection {
     static final long PACE_NANOS = 1_000_000_000;
-    private static final long LIMIT_NANOS = HeldConnections.LIMIT.toNanos();
-    private static final int LONGEST_ANSWER = 4_096;
+    private static final long TIMEOUT_NANOS = HeldConnections.LIMIT.toNanos();
+    private static final int MAX_RESPONSE_BYTES = 4_096;
     private static final byte[] REQUEST = "GET / HTTP/1.1\r\nHost: held\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,4})");
 
     private final InetSocketAddress target;
     private final SocketChannel channel;
-    private final ByteBuffer received = ByteBuffer.allocate(LONGEST_ANSWER);
+    private final ByteBuffer received = ByteBuffer.allocate(MAX_RESPONSE_BYTES);
 
     private long nextRequest;
-    private long patientUntil;
+    private long deadline;
     private boolean waiting;
     private String answeredBy = "";
     private int answers;
@@ -41,7 +41,7 @@ final class HeldConnection {
     HeldConnection(InetSocketAddress target, Selector selector, long first) throws IOException {
         this.target = target;
         this.nextRequest = first;
-        this.patientUntil = first + LIMIT_NANOS;
+        this.deadline = first + TIMEOUT_NANOS;
         this.channel = SocketChannel.open();
         channel.configureBlocking(false);
         channel.register(selector, SelectionKey.OP_CONNECT, this);
@@ -97,8 +97,8 @@ final class HeldConnection {
             return;
         }
         if (waiting || !channel.isConnected()) {
-            if (now - patientUntil > 0) {
-                end("no answer for " + HeldConnections.LIMIT.toSeconds() + " s");
+            if (now - deadline > 0) {
+                end("no response for " + HeldConnections.LIMIT.toSeconds() + " s");
             }
         } else if (now - nextRequest >= 0) {
             send(now);
@@ -108,7 +108,7 @@ final class HeldConnection {
     private void send(long now) {
         waiting = true;
         nextRequest = now + PACE_NANOS;
-        patientUntil = now + LIMIT_NANOS;
+        deadline = now + TIMEOUT_NANOS;
         try {
             channel.write(ByteBuffer.wrap(REQUEST)); // always fits into the send buffer
         } catch (IOException e) {

@@ -19,7 +19,7 @@ public final class HeldConnections implements AutoCloseable {
      */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private static final long TURN_MILLIS = 20;
+    private static final long TICK_MILLIS = 20;
 
     private final int count;
     private final List<HeldConnection> connections = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class HeldConnections implements AutoCloseable {
                 return true;
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("the connections of " + client, e);
+            throw new UncheckedIOException("I/O error in the connections of " + client, e);
         }
     }
 
@@ -69,7 +69,7 @@ public final class HeldConnections implements AutoCloseable {
                 }
             }
             while (!closed) {
-                selector.select(TURN_MILLIS);
+                selector.select(TICK_MILLIS);
                 synchronized (this) {
                     selector.selectedKeys().forEach(key -> ((HeldConnection) key.attachment()).progress(key));
                     selector.selectedKeys().clear();

@@ -32,7 +32,7 @@ public final class HttpProbe implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofMillis(10);
 
     private static final byte[] REQUEST = "GET / HTTP/1.0\r\nHost: probe\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final int LONGEST_ANSWER = 4_096;
+    private static final int MAX_RESPONSE_BYTES = 4_096;
 
     private final InetSocketAddress target;
     private final Namespace namespace;
@@ -74,15 +74,15 @@ public final class HttpProbe implements AutoCloseable {
     private void run() {
         try {
             namespace.call(() -> {
-                ask();
+                sendRequests();
                 return true;
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("the requests to " + target, e);
+            throw new UncheckedIOException("I/O error in the requests to " + target, e);
         }
     }
 
-    private void ask() throws IOException {
+    private void sendRequests() throws IOException {
         Deque<Open> open = new ArrayDeque<>();
         try (Selector selector = Selector.open()) {
             long due = System.nanoTime();
@@ -110,7 +110,7 @@ public final class HttpProbe implements AutoCloseable {
         channel.configureBlocking(false);
         // Skip TIME_WAIT, or the ephemeral ports would run out.
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
-        Open open = new Open(request, channel, ByteBuffer.allocate(LONGEST_ANSWER));
+        Open open = new Open(request, channel, ByteBuffer.allocate(MAX_RESPONSE_BYTES));
         try {
             channel.connect(target);
             channel.register(selector, SelectionKey.OP_CONNECT, open);
@@ -132,7 +132,7 @@ public final class HttpProbe implements AutoCloseable {
                 end(open, answered(open) ? State.ANSWERED : State.CUT);
             }
         } catch (IOException e) {
-            end(open, open.request.state == State.CONNECTING && neverStood(e) ? State.LOST : State.CUT, e.toString());
+            end(open, open.request.state == State.CONNECTING && wasNeverEstablished(e) ? State.LOST : State.CUT, e.toString());
         }
     }
 
@@ -146,7 +146,7 @@ public final class HttpProbe implements AutoCloseable {
      * route". It reports "reset" for a connection that was established and broke before this thread polled it (tcp(7),
      * connect(2)).
      */
-    static boolean neverStood(IOException cause) {
+    static boolean wasNeverEstablished(IOException cause) {
         return cause instanceof ConnectException || cause instanceof NoRouteToHostException;
     }
 

@@ -29,7 +29,7 @@ public final class Injector implements AutoCloseable {
             handle.setFilter("less 1", BpfCompileMode.OPTIMIZE);
             return new Injector(handle, what);
         } catch (PcapNativeException | NotOpenException e) {
-            throw new IllegalStateException("no capture handle on " + what, e);
+            throw new IllegalStateException("cannot open a capture handle on " + what, e);
         }
     }
 
@@ -43,7 +43,7 @@ public final class Injector implements AutoCloseable {
         try {
             handle.sendPacket(frame);
         } catch (PcapNativeException | NotOpenException e) {
-            throw new IllegalStateException("no frame leaves " + what, e);
+            throw new IllegalStateException("cannot send a frame on " + what, e);
         }
     }
 

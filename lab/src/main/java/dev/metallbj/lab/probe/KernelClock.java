@@ -22,7 +22,7 @@ final class KernelClock {
         measure();
     }
 
-    /** @param stamp the timestamp of a frame from the last few seconds */
+    /** Converts the timestamp of a frame from the last few seconds. */
     long nanoTime(Timestamp stamp) {
         if (System.nanoTime() - measuredAt > VALID_NANOS) {
             measure();

@@ -10,7 +10,7 @@ final class Metronome {
     private final long interval;
     private long due = System.nanoTime();
 
-    /** @param interval in nanoseconds; must be positive */
+    /** Creates a ticker with a positive interval in nanoseconds. */
     Metronome(long interval) {
         this.interval = interval;
     }

@@ -68,15 +68,15 @@ public record Ndp(
     }
 
     /** Builds a multicast solicitation, as sent by a host without a cache entry. */
-    public static Ndp question(MacAddress asker, IpAddress askerIp, IpAddress target) {
+    public static Ndp question(MacAddress sender, IpAddress senderIp, IpAddress target) {
         IpAddress group = solicitedNode(target);
-        return new Ndp(multicastMac(group), asker, askerIp, group, SOLICITATION, 0, target, Optional.of(asker));
+        return new Ndp(multicastMac(group), sender, senderIp, group, SOLICITATION, 0, target, Optional.of(sender));
     }
 
     /** Builds a solicitation for duplicate address detection (RFC 4862 section 5.4.2). */
-    public static Ndp duplicateDetection(MacAddress asker, IpAddress target) {
+    public static Ndp duplicateDetection(MacAddress sender, IpAddress target) {
         IpAddress group = solicitedNode(target);
-        return new Ndp(multicastMac(group), asker, UNSPECIFIED, group, SOLICITATION, 0, target, Optional.empty());
+        return new Ndp(multicastMac(group), sender, UNSPECIFIED, group, SOLICITATION, 0, target, Optional.empty());
     }
 
     /** Builds an unsolicited advertisement to all nodes (RFC 4861 section 7.2.6). */
@@ -93,8 +93,8 @@ public record Ndp(
     }
 
     /** Builds a solicited advertisement to one host. */
-    public static Ndp answer(MacAddress owner, IpAddress target, MacAddress asker, IpAddress askerIp) {
-        return new Ndp(asker, owner, target, askerIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
+    public static Ndp answer(MacAddress owner, IpAddress target, MacAddress sender, IpAddress senderIp) {
+        return new Ndp(sender, owner, target, senderIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
     }
 
     /** Decodes a frame. Returns empty if it is not NDP, is malformed or has a wrong checksum. */

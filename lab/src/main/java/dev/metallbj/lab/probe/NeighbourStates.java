@@ -19,7 +19,7 @@ public final class NeighbourStates implements AutoCloseable {
     private NeighbourStates(Processes processes, Client client) {
         Command command = Command.of(client + "-neighbours", List.of("ip", "monitor", "neigh"))
                 .in(client.host().namespace())
-                .onLine(this::note);
+                .onLine(this::record);
         this.monitor = processes.start(command);
     }
 
@@ -28,7 +28,7 @@ public final class NeighbourStates implements AutoCloseable {
         return new NeighbourStates(processes, client);
     }
 
-    private synchronized void note(String line) {
+    private synchronized void record(String line) {
         changes.add(new Change(System.nanoTime(), line));
     }
 

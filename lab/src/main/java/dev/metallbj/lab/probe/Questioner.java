@@ -50,7 +50,7 @@ public final class Questioner implements AutoCloseable {
                     client.host().namespace().call(() -> PacketSocket.open(interfaceName, etherType, REPLY_TIMEOUT)),
                     arp);
         } catch (IOException e) {
-            throw new UncheckedIOException("no packet socket on " + client, e);
+            throw new UncheckedIOException("cannot open a packet socket on " + client, e);
         }
     }
 
@@ -75,25 +75,25 @@ public final class Questioner implements AutoCloseable {
             long begin = System.nanoTime();
             socket.send(question);
             while (System.nanoTime() - begin < REPLY_TIMEOUT.toNanos()) {
-                if (socket.receive(buffer) > 0 && isAnswer() && answered().equals(ip)) {
+                if (socket.receive(buffer) > 0 && isReply() && replyIp().equals(ip)) {
                     return Optional.of(Duration.ofNanos(System.nanoTime() - begin));
                 }
             }
             return Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException("no question leaves " + client, e);
+            throw new UncheckedIOException("cannot send a request from " + client, e);
         }
     }
 
     /**
      * Requests the IPs in rotation, with several requests in flight.
      *
-     * @param underWay the number of requests in flight
+     * @param inFlight the number of requests in flight
      * @return replies per second
      */
-    public double answersPerSecond(List<IpAddress> addresses, int underWay, Duration time) {
-        List<byte[]> questions = new ArrayList<>();
-        addresses.forEach(ip -> questions.add(question(ip)));
+    public double answersPerSecond(List<IpAddress> addresses, int inFlight, Duration time) {
+        List<byte[]> requests = new ArrayList<>();
+        addresses.forEach(ip -> requests.add(question(ip)));
         try {
             int next = 0;
             int waiting = 0;
@@ -101,30 +101,30 @@ public final class Questioner implements AutoCloseable {
             long begin = System.nanoTime();
             long end = begin + time.toNanos();
             while (System.nanoTime() - end < 0) {
-                while (waiting < underWay) {
-                    socket.send(questions.get(next));
-                    next = (next + 1) % questions.size();
+                while (waiting < inFlight) {
+                    socket.send(requests.get(next));
+                    next = (next + 1) % requests.size();
                     waiting++;
                 }
                 if (socket.receive(buffer) == 0) {
                     waiting = 0; // The requests in flight were lost.
-                } else if (isAnswer()) {
+                } else if (isReply()) {
                     answers++;
                     waiting = Math.max(0, waiting - 1);
                 }
             }
             return answers * 1e9 / (System.nanoTime() - begin);
         } catch (IOException e) {
-            throw new UncheckedIOException("no question leaves " + client, e);
+            throw new UncheckedIOException("cannot send a request from " + client, e);
         }
     }
 
-    private boolean isAnswer() {
+    private boolean isReply() {
         return MacAddress.ofBytes(buffer, 0).equals(client.mac())
                 && (arp ? ArpView.operation(buffer) == ArpView.REPLY : buffer[ICMP] == (byte) Ndp.ADVERTISEMENT);
     }
 
-    private IpAddress answered() {
+    private IpAddress replyIp() {
         return arp ? IpAddress.ofV4(ArpView.senderIp(buffer)) : IpAddress.ofBytes(buffer, ICMP + 8, 16);
     }
 

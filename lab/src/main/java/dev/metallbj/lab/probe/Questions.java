@@ -20,7 +20,7 @@ final class Questions {
 
     private final long firstMac = FIRST_MAC + (PROBES.getAndIncrement() & 0xf) * MACS;
     private final Duration limit;
-    private final List<Request> asked = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
 
     private static final class Request {
         private long at;
@@ -31,7 +31,7 @@ final class Questions {
         }
     }
 
-    /** @param limit a reply that takes longer counts as lost */
+    /** Creates a tracker in which a reply that takes longer than {@code limit} counts as lost. */
     Questions(Duration limit) {
         this.limit = limit;
     }
@@ -47,38 +47,38 @@ final class Questions {
 
     /** Records a request that is about to be sent, and returns its source MAC. */
     synchronized MacAddress next() {
-        MacAddress mac = new MacAddress(firstMac + asked.size() % MACS);
-        asked.add(new Request(System.nanoTime()));
+        MacAddress mac = new MacAddress(firstMac + requests.size() % MACS);
+        requests.add(new Request(System.nanoTime()));
         return mac;
     }
 
     /** Records when the latest request from this MAC passed the interface. */
     synchronized void sent(MacAddress own, long at) {
-        find(own).ifPresent(question -> question.at = at);
+        find(own).ifPresent(request -> request.at = at);
     }
 
     /** Records a reply to this MAC. */
     synchronized void answered(MacAddress own, MacAddress by, long at) {
         find(own)
-                .filter(question -> at - question.at <= limit.toNanos())
-                .ifPresent(question -> question.answers.add(new AnswerReport.Answer(by, at)));
+                .filter(request -> at - request.at <= limit.toNanos())
+                .ifPresent(request -> request.answers.add(new AnswerReport.Answer(by, at)));
     }
 
     private Optional<Request> find(MacAddress own) {
-        int last = asked.size() - 1;
+        int last = requests.size() - 1;
         int number = last - Math.floorMod(last - (int) (own.bits() - firstMac), (int) MACS);
-        return number < 0 ? Optional.empty() : Optional.of(asked.get(number));
+        return number < 0 ? Optional.empty() : Optional.of(requests.get(number));
     }
 
     /** Returns the results so far, except for the latest requests, which may still get a reply. */
     synchronized AnswerReport report() {
-        int end = asked.size();
+        int end = requests.size();
         long now = System.nanoTime();
-        while (end > 0 && asked.get(end - 1).answers.isEmpty() && now - asked.get(end - 1).at < limit.toNanos()) {
+        while (end > 0 && requests.get(end - 1).answers.isEmpty() && now - requests.get(end - 1).at < limit.toNanos()) {
             end--;
         }
-        return new AnswerReport(asked.subList(0, end).stream()
-                .map(question -> new AnswerReport.Question(question.at, question.answers))
+        return new AnswerReport(requests.subList(0, end).stream()
+                .map(request -> new AnswerReport.Question(request.at, request.answers))
                 .toList());
     }
 }

@@ -53,7 +53,7 @@ public final class Survey implements AutoCloseable {
      */
     public record Result(Set<MacAddress> macs, Optional<String> server) {}
 
-    /** @param port the UDP port of the Services */
+    /** Creates a survey of Services that listen on this UDP port. */
     public Survey(Client client, int port) {
         this.client = client;
         this.port = port;

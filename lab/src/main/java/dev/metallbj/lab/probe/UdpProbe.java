@@ -78,11 +78,11 @@ public final class UdpProbe implements AutoCloseable {
             FrameReader reader =
                     FrameReader.open(host.namespace(), host.port().interfaceName(), filter, "udp-probe-replies");
             UdpProbe probe = new UdpProbe(channel, reader, interval);
-            reader.start((frame, stamp) -> probe.note(frame, probe.clock.nanoTime(stamp)));
+            reader.start((frame, stamp) -> probe.record(frame, probe.clock.nanoTime(stamp)));
             probe.sender.start();
             return probe;
         } catch (IOException e) {
-            throw new UncheckedIOException("no UDP socket on " + client, e);
+            throw new UncheckedIOException("cannot open a UDP socket on " + client, e);
         }
     }
 
@@ -117,20 +117,20 @@ public final class UdpProbe implements AutoCloseable {
     }
 
     /** Records a captured reply, whose payload is {@code NODE NUMBER}. */
-    private void note(byte[] frame, long at) {
+    private void record(byte[] frame, long at) {
         int header = frame[ETHERNET - 2] == 0x08 ? (frame[ETHERNET] & 0xf) * 4 : IPV6;
         int udp = ETHERNET + header;
         int length = (frame[udp + 4] & 0xff) << 8 | frame[udp + 5] & 0xff;
         String text = new String(frame, udp + UDP, length - UDP, StandardCharsets.UTF_8);
-        int blank = text.lastIndexOf(' ');
+        int space = text.lastIndexOf(' ');
         try {
-            note(text.substring(0, Math.max(0, blank)), Long.parseLong(text.substring(blank + 1)), at);
+            record(text.substring(0, Math.max(0, space)), Long.parseLong(text.substring(space + 1)), at);
         } catch (NumberFormatException e) {
             // Not a reply to this probe.
         }
     }
 
-    private synchronized void note(String node, long number, long at) {
+    private synchronized void record(String node, long number, long at) {
         if (number < 0 || number >= probes.size()) {
             return;
         }

@@ -63,10 +63,7 @@ public record UdpReport(List<Probe> probes) {
         return outages;
     }
 
-    /**
-     * @param begin the index of the first lost probe
-     * @param end the index after the last lost probe
-     */
+    /** Builds the outage for the lost probes from index {@code begin} (inclusive) to {@code end} (exclusive). */
     private Outage outage(int begin, int end) {
         int last = Math.max(0, begin - 1);
         int first = Math.min(end, probes.size() - 1);
@@ -109,7 +106,7 @@ public record UdpReport(List<Probe> probes) {
     /** Returns a summary for failure messages. */
     @Override
     public String toString() {
-        return sent() + " probes, " + lost() + " lost, own largest gap "
+        return sent() + " probes, " + lost() + " lost, largest client-side gap "
                 + largestGap().toMillis() + " ms, outages " + outages();
     }
 }

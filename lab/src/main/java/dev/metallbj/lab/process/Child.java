@@ -21,9 +21,7 @@ public final class Child {
     private final Path log;
     private final Optional<Thread> reader;
 
-    /**
-     * @param reader the thread that copies the output, or empty if the output is redirected to the file
-     */
+    /** Wraps a process. {@code reader} copies its output, and is empty if the output is redirected to the log file. */
     Child(String name, Process process, Path log, Optional<Thread> reader) {
         this.name = name;
         this.process = process;

@@ -14,9 +14,9 @@ public record Metrics(String text, String contentType) {
     public Map<String, Double> series() {
         Map<String, Double> series = new LinkedHashMap<>();
         for (String line : text.split("\n")) {
-            int blank = line.lastIndexOf(' ');
-            if (blank > 0 && line.charAt(0) != '#') {
-                series.put(line.substring(0, blank), parse(line.substring(blank + 1)));
+            int space = line.lastIndexOf(' ');
+            if (space > 0 && line.charAt(0) != '#') {
+                series.put(line.substring(0, space), parse(line.substring(space + 1)));
             }
         }
         return series;

@@ -52,7 +52,7 @@ public final class ClusterDemo {
         Optional<String> problem = args.stream()
                 .filter(arg -> !arg.equals(KEEP))
                 .findFirst()
-                .map(arg -> "unknown argument \"" + arg + "\"; the only one is " + KEEP)
+                .map(arg -> "unknown argument \"" + arg + "\"; the only option is " + KEEP)
                 .or(() -> ClusterRequirements.check().map(reason -> "cannot run on this machine: " + reason));
         if (problem.isPresent()) {
             System.err.println("cluster: " + problem.get());
@@ -114,14 +114,14 @@ public final class ClusterDemo {
             return "ready after " + Durations.seconds(ready) + ", pool and advertisement accepted";
         });
         String ip = story.step(
-                "The Service gets an address",
+                "The Service gets an IP",
                 () -> {
                     String address = installation.awaitAddress();
                     installation.awaitAnnouncer(address);
                     return address;
                 },
                 address -> address + " is announced " + since(begin) + " after helm install began");
-        story.step("HTTP from the client through " + ip, () -> "answered by the Pod on " + installation.get(ip));
+        story.step("HTTP from the client through " + ip, () -> "served by the Pod on " + installation.get(ip));
         return ip;
     }
 
@@ -139,8 +139,8 @@ public final class ClusterDemo {
                 () -> new Disturbances(cluster, installation, local).restartApplication());
         cutPower(cluster, installation, disturbances);
         uninstall(installation, disturbances);
-        story.step("helm install again: the same address", disturbances::installAgain, ClusterDemo::describe);
-        Check.equal("the address", Optional.of(ip), installation.address());
+        story.step("helm install again: the Service keeps its IP", disturbances::installAgain, ClusterDemo::describe);
+        Check.equal("the Service's IP", Optional.of(ip), installation.address());
     }
 
     /** Checks that IPs stay on their nodes, and connections survive, however speakers are replaced. */
@@ -152,11 +152,11 @@ public final class ClusterDemo {
                     () -> disturbances.upgrade(node));
             runLosslessStep("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
             runLosslessStep("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
-            runLosslessStep("Each speaker is killed", () -> disturbances.killSpeakers(node));
-            story.step("The connections", () -> {
+            runLosslessStep("Kill each speaker in turn", () -> disturbances.killSpeakers(node));
+            story.step("Check the long-lived connections", () -> {
                 Check.equal("broken connections", List.of(), clients.broken());
                 Check.that(clients.noIpMoved(), "every IP on its original node", clients.announcers());
-                return clients + "; no address has moved";
+                return clients + "; no IP has moved";
             });
         }
     }
@@ -170,10 +170,10 @@ public final class ClusterDemo {
 
     private void drain(Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
-        runLosslessStep("kubectl drain " + node.name() + ", which announces", () -> disturbances.drain(node));
+        runLosslessStep("kubectl drain " + node.name() + ", the announcing node", () -> disturbances.drain(node));
         runLosslessStep("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
         ClusterNode next = disturbances.announcer();
-        story.step("The controller moves to " + next.name() + ", which announces", () -> {
+        story.step("Move the controller to " + next.name() + ", the announcing node", () -> {
             disturbances.moveController(next);
             return "controller and announcing speaker on " + next.name();
         });
@@ -184,14 +184,14 @@ public final class ClusterDemo {
     private void cutPower(Cluster cluster, Installation installation, Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
         try (LongLivedClients clients = connect(cluster, installation)) {
-            story.step("Power cut of " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
+            story.step("Power off " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
             Map<String, ClusterNode> announcers = clients.announcers();
             // Requests may fail here, because Kubernetes routes to the node's Pods shortly before they run.
-            story.step("Restore the power", () -> disturbances.powerOn(node), ClusterDemo::describe);
-            story.step("The connections", () -> {
+            story.step("Power the node on again", () -> disturbances.powerOn(node), ClusterDemo::describe);
+            story.step("Check the long-lived connections", () -> {
                 Check.equal("broken connections elsewhere", List.of(), clients.brokenOnOtherNodes(node));
                 Check.equal("the announcing nodes", announcers, clients.announcers());
-                return clients.broken().size() + " broke, all through " + node.name() + "; no address has moved back";
+                return clients.broken().size() + " broke, all through " + node.name() + "; no IP has moved back";
             });
         }
     }

@@ -30,9 +30,7 @@ public final class Disturbances {
     private final Installation installation;
     private final String ip;
 
-    /**
-     * @param ip the Service's IP, which is already announced
-     */
+    /** Creates the operations for a Service whose IP is already announced. */
     public Disturbances(Cluster cluster, Installation installation, String ip) {
         this.cluster = cluster;
         this.installation = installation;

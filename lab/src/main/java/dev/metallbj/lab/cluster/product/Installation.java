@@ -147,7 +147,7 @@ public final class Installation {
         cluster.apiServer().manifests().applyText(LOCAL_SERVICE, "default", Map.of());
         String ip = Check.await(
                         TIMEOUT,
-                        "an address for the Service my-local",
+                        "an IP for the Service my-local",
                         () -> ServiceAddresses.of(cluster.kubernetes(), "default", "my-local"),
                         addresses -> !addresses.isEmpty())
                 .getFirst();
@@ -159,14 +159,14 @@ public final class Installation {
     /** Sends a request from the client, and returns the name of the responding Pod's node. */
     public String get(String ip) {
         return Check.await(
-                TIMEOUT, "an answer from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
+                TIMEOUT, "a response from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
     }
 
     private String tryGet(String ip) {
         try {
             return cluster.client().http(ip, PORT).body();
         } catch (IOException e) {
-            return "no answer: " + e.getMessage();
+            return "no response: " + e.getMessage();
         }
     }
 
@@ -186,7 +186,7 @@ public final class Installation {
 
     /** Waits until the Service has an IP, and returns it. */
     public String awaitAddress() {
-        return Check.await(TIMEOUT, "an address for the Service " + SERVICE, this::address, Optional::isPresent)
+        return Check.await(TIMEOUT, "an IP for the Service " + SERVICE, this::address, Optional::isPresent)
                 .orElseThrow();
     }
 
@@ -198,18 +198,18 @@ public final class Installation {
 
     /** Waits until exactly one node replies to ARP for an IP, and returns that node. */
     public ClusterNode awaitAnnouncer(String ip) {
-        return awaitAnnouncer(ip, "exactly one node that answers for " + ip, TIMEOUT, node -> true);
+        return awaitAnnouncer(ip, "exactly one node replies for " + ip, TIMEOUT, node -> true);
     }
 
     /** Waits until only this node replies for an IP. */
     public void awaitAnnouncer(String ip, ClusterNode wanted, Duration limit) {
-        awaitAnnouncer(ip, "only " + wanted + " answers for " + ip, limit, wanted::equals);
+        awaitAnnouncer(ip, "only " + wanted + " replies for " + ip, limit, wanted::equals);
     }
 
     /** Waits until exactly one node other than {@code before} replies for an IP, and returns that node. */
     public ClusterNode awaitOtherAnnouncer(String ip, ClusterNode before) {
         return awaitAnnouncer(
-                ip, "another node than " + before + " answers for " + ip, TIMEOUT, node -> !node.equals(before));
+                ip, "a node other than " + before + " replies for " + ip, TIMEOUT, node -> !node.equals(before));
     }
 
     private ClusterNode awaitAnnouncer(String ip, String expected, Duration limit, Predicate<ClusterNode> wanted) {

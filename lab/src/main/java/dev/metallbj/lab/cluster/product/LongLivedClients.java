@@ -50,7 +50,7 @@ public final class LongLivedClients implements AutoCloseable {
     public static LongLivedClients connect(Cluster cluster, Installation installation) {
         Map<String, ClusterNode> announcers = new LinkedHashMap<>();
         for (int i = 1; announcers.size() < cluster.nodes().size(); i++) {
-            Check.that(i <= MAX_SERVICES, "an address on each node", announcers);
+            Check.that(i <= MAX_SERVICES, "an IP on each node", announcers);
             String ip = createService(cluster, "stay-" + i);
             ClusterNode node = installation.awaitAnnouncer(ip);
             // A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes.
@@ -72,7 +72,7 @@ public final class LongLivedClients implements AutoCloseable {
         cluster.apiServer().manifests().applyText(SERVICE, "default", Map.of("NAME", service));
         return Check.await(
                         TIMEOUT,
-                        "an address for the Service " + service,
+                        "an IP for the Service " + service,
                         () -> ServiceAddresses.of(cluster.kubernetes(), "default", service),
                         addresses -> !addresses.isEmpty())
                 .getFirst();

@@ -41,7 +41,7 @@ public final class MigrationRunner {
             Files.writeString(directory.resolve("values.yaml"), "{}\n");
             Files.writeString(directory.resolve("migration-values.yaml"), readCodeBlock("migration-values"));
         } catch (IOException e) {
-            throw new UncheckedIOException("the user's directory", e);
+            throw new UncheckedIOException("cannot create the working directory", e);
         }
     }
 
@@ -83,9 +83,7 @@ public final class MigrationRunner {
         return seen;
     }
 
-    /**
-     * @param prefix the name prefix of MetalLB's workloads
-     */
+    /** Measures one migration. {@code prefix} is the name prefix of MetalLB's workloads. */
     private Disturbance measureMigration(String prefix, Disturbances.Operation operation) {
         runShell("kubectl -n metallb-system rollout status --timeout=60s deployment/" + prefix + "controller");
         runShell("kubectl -n metallb-system rollout status --timeout=60s daemonset/" + prefix + "speaker");
@@ -98,7 +96,7 @@ public final class MigrationRunner {
             disturbances.awaitPods();
             installation.awaitAnnouncer(ip);
         });
-        Check.equal("the address", Optional.of(ip), installation.address());
+        Check.equal("the Service's IP", Optional.of(ip), installation.address());
         installation.uninstall();
         return seen;
     }
