@@ -15,21 +15,21 @@ individual fields.
 {{- end -}}
 {{- $known := .Files.Get "files/known-keys.yaml" | fromYaml -}}
 {{- $defaults := .Files.Get "files/default-values.yaml" | fromYaml -}}
-{{- include "metallb.fillUp" (dict "values" .Values "defaults" $defaults "prefix" "" "known" $known) -}}
+{{- include "metallb.applyDefaults" (dict "values" .Values "defaults" $defaults "prefix" "" "known" $known) -}}
 {{- end -}}
 
-{{- define "metallb.fillUp" -}}
+{{- define "metallb.applyDefaults" -}}
 {{- range $key, $default := .defaults -}}
 {{- $path := printf "%s%s" $.prefix $key -}}
 {{- $value := index $.values $key -}}
 {{- if kindIs "invalid" $value -}}
 {{- $_ := set $.values $key (deepCopy (dict "default" $default)).default -}}
 {{- else if and (kindIs "map" $value) (eq (index $.known $path | default "") "group") -}}
-{{- include "metallb.fillUp" (dict "values" $value "defaults" $default "prefix" (printf "%s." $path) "known" $.known) -}}
+{{- include "metallb.applyDefaults" (dict "values" $value "defaults" $default "prefix" (printf "%s." $path) "known" $.known) -}}
 {{- else if has $key (list "nodeSelector" "labels" "additionalLabels" "annotations" "podAnnotations") -}}
-{{- range $name, $text := $value -}}{{- $_ := set $value $name (include "metallb.text" $text) -}}{{- end -}}
+{{- range $name, $text := $value -}}{{- $_ := set $value $name (include "metallb.toString" $text) -}}{{- end -}}
 {{- else if kindIs "string" $default -}}
-{{- $_ := set $.values $key (include "metallb.text" $value) -}}
+{{- $_ := set $.values $key (include "metallb.toString" $value) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -37,7 +37,7 @@ individual fields.
 {{/*
 Converts a value to a string. Large integers are printed without an exponent, and null becomes an empty string.
 */}}
-{{- define "metallb.text" -}}
+{{- define "metallb.toString" -}}
 {{- if kindIs "invalid" . -}}
 {{- else if and (kindIs "float64" .) (eq (floor .) .) -}}
 {{- printf "%.0f" . -}}

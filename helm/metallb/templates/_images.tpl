@@ -2,7 +2,7 @@
 
 {{/* Renders the image for {root, component}. The component's image fields override the shared ones. */}}
 {{- define "metallb.image" -}}
-{{- $own := include "metallb.ownImage" . | fromYaml -}}
+{{- $own := include "metallb.imageOverride" . | fromYaml -}}
 {{- $both := .root.Values.image -}}
 {{- $repository := $own.repository | default $both.repository -}}
 {{- $tag := $own.tag | default $both.tag | default .root.Chart.AppVersion -}}
@@ -16,7 +16,7 @@ imagePullPolicy: {{ . }}
 Returns the comma-separated CPU architectures (kubernetes.io/arch) that the image for {root, component} supports. They
 are known only for the chart's default image; for any other image the result is empty.
 */}}
-{{- define "metallb.processors" -}}
+{{- define "metallb.architectures" -}}
 {{- $values := .root.Files.Get "files/default-values.yaml" | fromYaml -}}
 {{- $default := dict "root" (dict "Values" $values "Chart" .root.Chart "Files" .root.Files) "component" .component -}}
 {{- if eq (include "metallb.image" . | fromYaml).image (include "metallb.image" $default | fromYaml).image -}}
@@ -29,10 +29,10 @@ Returns the image override of {root, component} as {repository, tag, pullPolicy,
 appears in every copy of its values.yaml, so it is treated as no override. So is a MetalLB version tag when no
 repository is set. "original" describes the value that was ignored.
 */}}
-{{- define "metallb.ownImage" -}}
+{{- define "metallb.imageOverride" -}}
 {{- $image := (index .root.Values .component).image | default dict -}}
 {{- $repository := $image.repository | default "" -}}
-{{- $tag := include "metallb.text" $image.tag -}}
+{{- $tag := include "metallb.toString" $image.tag -}}
 {{- $default := (.root.Files.Get "files/default-values.yaml" | fromYaml).image.repository -}}
 {{- $original := "" -}}
 {{- if regexMatch "^quay\\.io/metallb/(controller|speaker)([:@].*)?$" $repository -}}

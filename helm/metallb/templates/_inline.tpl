@@ -15,7 +15,7 @@ BGPAdvertisements.
 {{- $pools := index $config "address-pools" | default list -}}
 {{- range $index, $pool := kindIs "map" $pools | ternary (list $pools) $pools -}}
 {{- if kindIs "map" $pool -}}
-{{- $old := include "metallb.text" $pool.name | default (printf "pool-%d" (add1 $index)) -}}
+{{- $old := include "metallb.toString" $pool.name | default (printf "pool-%d" (add1 $index)) -}}
 {{- $name := regexReplaceAll "[^a-z0-9.-]+" (lower $old) "-" | trunc 250 | trimAll "-." | default "pool" -}}
 {{- if hasKey $names $name -}}{{- $name = printf "%s-%d" $name (add1 $index) -}}{{- end -}}
 {{- $_ := set $names $name true -}}

@@ -9,7 +9,7 @@ uninstall.
 {{- range $key, $kind := dict "ipAddressPools" "IPAddressPool" "l2Advertisements" "L2Advertisement" -}}
 {{- $names := dict -}}
 {{- range $item := concat (index $.Values $key | default list) (index $below $key | default list) -}}
-{{- $name := include "metallb.text" $item.name -}}
+{{- $name := include "metallb.toString" $item.name -}}
 {{- if hasKey $names $name -}}
 {{- fail (printf "%s: the name %q is used twice; give each %s a unique name (check both the top-level list and the list under \"spec\")" $key $name $kind) -}}
 {{- end -}}
@@ -18,7 +18,7 @@ uninstall.
 {{- with $item.labels -}}{{- $_ := set $metadata "labels" . -}}{{- end -}}
 {{- with $item.annotations -}}{{- $_ := set $metadata "annotations" . -}}{{- end -}}
 {{- $spec := omit $item "name" "labels" "annotations" | deepCopy -}}
-{{- include "metallb.dropEmptied" $spec -}}
+{{- include "metallb.dropNulls" $spec -}}
 {{- $objects = append $objects (dict "apiVersion" "metallb.io/v1beta1" "kind" $kind "metadata" $metadata "spec" $spec) -}}
 {{- end -}}
 {{- end -}}
@@ -26,14 +26,14 @@ uninstall.
 {{- end -}}
 
 {{/* Recursively removes null keys from a map, in place, because the API server would reject them. */}}
-{{- define "metallb.dropEmptied" -}}
+{{- define "metallb.dropNulls" -}}
 {{- range $key, $value := . -}}
 {{- if kindIs "invalid" $value -}}
 {{- $_ := unset $ $key -}}
 {{- else if kindIs "map" $value -}}
-{{- include "metallb.dropEmptied" $value -}}
+{{- include "metallb.dropNulls" $value -}}
 {{- else if kindIs "slice" $value -}}
-{{- range $value -}}{{- if kindIs "map" . -}}{{- include "metallb.dropEmptied" . -}}{{- end -}}{{- end -}}
+{{- range $value -}}{{- if kindIs "map" . -}}{{- include "metallb.dropNulls" . -}}{{- end -}}{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -49,7 +49,7 @@ command: [{{ (index .root.Values .component).command | default (printf "/%s" .co
 {{- end -}}
 
 {{/* Renders the user's labels for a workload and its Pods, except those that selectors depend on. */}}
-{{- define "metallb.ownLabels" -}}
+{{- define "metallb.userLabels" -}}
 {{- $fixed := list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/component" "app" "component" -}}
 {{- range $key, $value := (index .root.Values .component).labels }}
 {{- if not (has $key $fixed) }}
@@ -75,7 +75,7 @@ annotations:
   {{- end }}
 {{ end -}}
 labels:
-  {{- with include "metallb.ownLabels" . | trim }}{{ . | nindent 2 }}{{ end }}
+  {{- with include "metallb.userLabels" . | trim }}{{ . | nindent 2 }}{{ end }}
   {{- include "metallb.selectorLabels" .root | nindent 2 }}
   app.kubernetes.io/component: {{ .component }}
   app: metallb
@@ -112,7 +112,7 @@ selector term, because a node has to match only one term.
 */}}
 {{- define "metallb.affinity" -}}
 {{- $affinity := deepCopy ((index .root.Values .component).affinity | default dict) -}}
-{{- with include "metallb.processors" . -}}
+{{- with include "metallb.architectures" . -}}
 {{- $processor := dict "key" "kubernetes.io/arch" "operator" "In" "values" (splitList "," .) -}}
 {{- $nodes := $affinity.nodeAffinity | default dict -}}
 {{- $required := $nodes.requiredDuringSchedulingIgnoredDuringExecution | default dict -}}

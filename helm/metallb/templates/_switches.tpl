@@ -1,10 +1,10 @@
 {{/* Feature switches. Each returns "yes" if the feature is enabled and an empty string otherwise. */}}
 
-{{- define "metallb.gossips" -}}
+{{- define "metallb.gossipEnabled" -}}
 {{- if and .Values.speaker.enabled .Values.speaker.memberlist.enabled }}yes{{ end -}}
 {{- end -}}
 
-{{- define "metallb.speaksBgp" -}}
+{{- define "metallb.bgpEnabled" -}}
 {{- if and .Values.speaker.enabled .Values.speaker.bgp.enabled }}yes{{ end -}}
 {{- end -}}
 
@@ -56,7 +56,7 @@ close the sessions. Layer 2 alone needs 5 s.
 */}}
 {{- define "metallb.speakerGracePeriod" -}}
 {{- $millis := 0 -}}
-{{- if include "metallb.speaksBgp" . -}}
+{{- if include "metallb.bgpEnabled" . -}}
 {{- $units := dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
 {{- range regexFindAll "[0-9.]+[a-z]+" (toString (.Values.speaker.bgp | default dict).drainTime) -1 -}}
 {{- $millis = addf $millis (mulf (regexFind "[0-9.]+" .) (get $units (regexFind "[a-z]+" .))) -}}

@@ -9,7 +9,7 @@ metadata:
   labels:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: controller
-    {{- with include "metallb.ownLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
+    {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
 spec:
   replicas: {{ $replicas }}
   revisionHistoryLimit: 3
@@ -77,12 +77,12 @@ spec:
               fieldPath: metadata.name
         - name: METALLB_DEPLOYMENT
           value: {{ include "metallb.fullname" . }}-controller
-        {{- if include "metallb.gossips" . }}
+        {{- if include "metallb.gossipEnabled" . }}
         - name: METALLB_ML_SECRET_NAME
           value: {{ include "metallb.secretName" . }}
         {{- end }}
         {{- if .Values.speaker.enabled }}
-        {{- with include "metallb.processors" (dict "root" . "component" "speaker") }}
+        {{- with include "metallb.architectures" (dict "root" . "component" "speaker") }}
         - name: METALLB_PROCESSORS
           value: {{ . | quote }}
         {{- end }}

@@ -91,7 +91,7 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [get, list, watch, create, patch]
-{{- if or (include "metallb.webhooks" .) (include "metallb.gossips" .) }}
+{{- if or (include "metallb.webhooks" .) (include "metallb.gossipEnabled" .) }}
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create]
@@ -102,7 +102,7 @@ rules:
   resourceNames: [metallb-webhook-cert]
   verbs: [get, list, watch, patch]
 {{- end }}
-{{- if include "metallb.gossips" . }}
+{{- if include "metallb.gossipEnabled" . }}
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [{{ include "metallb.secretName" . }}]
@@ -125,7 +125,7 @@ rules:
   resources: [configmaps]
   resourceNames: [config]
   verbs: [get]
-{{- if include "metallb.gossips" . }}
+{{- if include "metallb.gossipEnabled" . }}
 - apiGroups: [apps]
   resources: [deployments]
   resourceNames: [{{ $fullname }}-controller]
@@ -201,7 +201,7 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch]
-{{- if include "metallb.gossips" . }}
+{{- if include "metallb.gossipEnabled" . }}
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [{{ include "metallb.secretName" . }}]
@@ -222,7 +222,7 @@ rules:
 - apiGroups: [metallb.io]
   resources: [configurationstates/status]
   verbs: [patch]
-{{- if include "metallb.speaksBgp" . }}
+{{- if include "metallb.bgpEnabled" . }}
 - apiGroups: [metallb.io]
   resources: [bgppeers, bgpadvertisements, communities, bfdprofiles]
   verbs: [list, watch]

@@ -14,7 +14,7 @@ metadata:
   labels:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: speaker
-    {{- with include "metallb.ownLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
+    {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
 spec:
   revisionHistoryLimit: 3
   {{- with .Values.speaker.updateStrategy }}

@@ -3,4 +3,4 @@ Produces no output. Normalizes and validates the values before the other templat
 directories first, in reverse alphabetical order.
 */ -}}
 {{- include "metallb.defaults" . -}}
-{{- include "metallb.refusals" . -}}
+{{- include "metallb.validate" . -}}

@@ -1,15 +1,15 @@
 {{/* Fails before anything is rendered if the values would install something other than what the user intends. */}}
-{{- define "metallb.refusals" -}}
-{{- include "metallb.refusedImages" . -}}
-{{- include "metallb.refusedPorts" . -}}
-{{- include "metallb.refusedInline" . -}}
+{{- define "metallb.validate" -}}
+{{- include "metallb.validateImages" . -}}
+{{- include "metallb.validatePorts" . -}}
+{{- include "metallb.validateInline" . -}}
 {{- end -}}
 
-{{/* Reports all MetalLB images in one error. MetalLB's chart defaults are exempt; see metallb.ownImage. */}}
-{{- define "metallb.refusedImages" -}}
+{{/* Reports all MetalLB images in one error. MetalLB's chart defaults are exempt; see metallb.imageOverride. */}}
+{{- define "metallb.validateImages" -}}
 {{- $both := .Values.image -}}
-{{- $controller := include "metallb.ownImage" (dict "root" . "component" "controller") | fromYaml -}}
-{{- $speaker := include "metallb.ownImage" (dict "root" . "component" "speaker") | fromYaml -}}
+{{- $controller := include "metallb.imageOverride" (dict "root" . "component" "controller") | fromYaml -}}
+{{- $speaker := include "metallb.imageOverride" (dict "root" . "component" "speaker") | fromYaml -}}
 {{- $found := list -}}
 {{- range $where, $image := dict "image" $both "controller.image" $controller "speaker.image" $speaker -}}
 {{- $certain := or (eq $image.repository $both.repository) (eq $controller.repository $speaker.repository) -}}
@@ -29,25 +29,25 @@ If an image listed above is a renamed metallb-java image, set image.repository t
 {{- end -}}
 
 {{/* A component serves all of its probes on one port. */}}
-{{- define "metallb.refusedPorts" -}}
+{{- define "metallb.validatePorts" -}}
 {{- range $component := list "controller" "speaker" -}}
 {{- $ports := include "metallb.healthPorts" (dict "root" $ "component" $component) | fromYaml -}}
 {{- if gt (len (values $ports | uniq)) 1 -}}
-{{- $said := list -}}
-{{- range $probe, $port := $ports -}}{{- $said = append $said (printf "%s.%s.port is %v" $component $probe $port) -}}{{- end -}}
-{{- fail (printf "%s: the %s serves all probes on one port. Set the same port for every probe, or leave the ports unset to use 17472" (join ", " $said) $component) -}}
+{{- $settings := list -}}
+{{- range $probe, $port := $ports -}}{{- $settings = append $settings (printf "%s.%s.port is %v" $component $probe $port) -}}{{- end -}}
+{{- fail (printf "%s: the %s serves all probes on one port. Set the same port for every probe, or leave the ports unset to use 17472" (join ", " $settings) $component) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 
 {{/* Rejects pre-0.13 pool configuration. Ignoring it would leave every Service pending. */}}
-{{- define "metallb.refusedInline" -}}
+{{- define "metallb.validateInline" -}}
 {{- with .Values.configInline -}}
-{{- include "metallb.refuseInline" (dict "root" $ "key" "configInline" "config" .) -}}
+{{- include "metallb.rejectInline" (dict "root" $ "key" "configInline" "config" .) -}}
 {{- end -}}
 {{- with .Values.existingConfigMap -}}
 {{- with ((lookup "v1" "ConfigMap" $.Release.Namespace .).data | default dict).config -}}
-{{- include "metallb.refuseInline" (dict "root" $ "key" "existingConfigMap" "config" .) -}}
+{{- include "metallb.rejectInline" (dict "root" $ "key" "existingConfigMap" "config" .) -}}
 {{- end -}}
 {{- fail (printf `existingConfigMap is not supported: pools are configured with custom resources. Remove it from the values. To convert the pools in the ConfigMap, run:
   kubectl get configmap %s -n %s -o yaml > old.yaml
@@ -55,7 +55,7 @@ If an image listed above is a renamed metallb-java image, set image.repository t
 {{- end -}}
 {{- end -}}
 
-{{- define "metallb.refuseInline" -}}
+{{- define "metallb.rejectInline" -}}
 {{- $objects := include "metallb.inlineObjects" . -}}
 {{- if not $objects -}}
 {{- fail (printf "%s is not supported: pools are configured with custom resources. It has no address-pools to convert; remove it from the values" .key) -}}
