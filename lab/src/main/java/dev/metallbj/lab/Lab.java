@@ -89,9 +89,7 @@ public final class Lab implements AutoCloseable {
     }
 
     private void prepareApi(Builder builder, List<Host> hosts) {
-        if (shared.isEmpty()) {
-            builder.crds.forEach(apiServer.manifests()::installCrds);
-        }
+        builder.crds.forEach(apiServer.manifests()::installCrds);
         apiServer.manifests().createNamespace(namespace);
         for (Host host : hosts) {
             Node node = new Node(host, apiServer.client());
@@ -175,9 +173,16 @@ public final class Lab implements AutoCloseable {
             return this;
         }
 
-        /** Installs the CRDs in a directory. */
-        public Builder crds(Path folder) {
-            crds.add(folder);
+        /**
+         * Installs the CRDs in a directory.
+         *
+         * @throws IllegalStateException if the API server is shared and does not already have these CRDs
+         */
+        public Builder crds(Path directory) {
+            if (!sharesApiServer || !directory.equals(SharedApiServer.crds())) {
+                requireDedicatedApiServer("crds(" + directory + ")");
+                crds.add(directory);
+            }
             return this;
         }
 

@@ -1,5 +1,7 @@
 package dev.metallbj.lab.apiserver;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.BuildScript;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.util.Optional;
  */
 public record Binaries(Path etcd, Path apiServer, Path kubectl) {
     private static final String SCRIPT = "lab/apiserver/build.sh";
+    private static final Map<Path, String> ETCD_VERSIONS = new ConcurrentHashMap<>();
 
     /**
      * Returns the binaries, and installs them first if they are missing. Progress goes to standard error.
@@ -48,7 +51,8 @@ public record Binaries(Path etcd, Path apiServer, Path kubectl) {
 
     /** Returns false for conda-forge's etcd 3.4, in which Kubernetes does not use watch progress requests. */
     boolean etcdReportsWatchProgress() {
-        return !Commands.run(etcd.toString(), "--version").startsWith("etcd Version: 3.4.");
+        String version = ETCD_VERSIONS.computeIfAbsent(etcd, path -> Commands.run(path.toString(), "--version"));
+        return !version.startsWith("etcd Version: 3.4.");
     }
 
     private static Binaries in(Path directory) {

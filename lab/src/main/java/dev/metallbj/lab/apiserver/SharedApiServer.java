@@ -1,5 +1,6 @@
 package dev.metallbj.lab.apiserver;
 
+import java.nio.file.Path;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.process.Processes;
@@ -75,7 +76,7 @@ public final class SharedApiServer implements AutoCloseable {
                 .user("controller", TokenUser.ADMIN_GROUP)
                 .user("speaker", TokenUser.ADMIN_GROUP)
                 .start(new Processes(run), endpoint, Optional.empty());
-        server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
+        server.manifests().installCrds(crds());
         try {
             EtcdSnapshot initialState = new EtcdSnapshot(endpoint);
             run.onClose(initialState);
@@ -83,6 +84,11 @@ public final class SharedApiServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the shared API server's etcd", e);
         }
+    }
+
+    /** Returns the directory of the CRDs that the server has installed. */
+    public static Path crds() {
+        return ProjectFiles.get("crds/manifests");
     }
 
     /** Returns the server. The borrower may stop and restart it, but must not close it. */

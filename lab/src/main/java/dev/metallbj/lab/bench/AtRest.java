@@ -1,5 +1,6 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.apiserver.RequestCounts;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.Node;
@@ -32,8 +33,14 @@ final class AtRest implements Measurement {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-    /** The measurement starts twice this long after the last write. */
-    private static final Duration QUIET_PERIOD = Duration.ofSeconds(30);
+    /** The measurement starts this long after the last write. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(60);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** What the components write in response to Services and at startup, as opposed to the periodic Lease renewals. */
+    private static final List<String> WRITTEN_RESOURCES =
+            List.of("services", "events", "servicel2statuses", "ipaddresspools", "configurationstates");
 
     /** High enough never to throttle a component. */
     private static final int MILLI_CPU = 2_000;
@@ -65,7 +72,7 @@ final class AtRest implements Measurement {
                 "count=0",
                 "status=none",
                 ";");
-        try (Lab lab = BenchLab.startGossiping(NODES, progress)) {
+        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES), progress)) {
             LoopbackWebhook.withCertificate(lab);
             ManyServices services = ManyServices.none(lab);
             List<MeasuredComponent> components = new ArrayList<>();
@@ -87,8 +94,7 @@ final class AtRest implements Measurement {
             for (int count : List.of(0, TYPICAL_SERVICES, MAX_SERVICES).subList(0, effort.of(3, 2))) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
                 services.grow(count);
-                Await.settled(QUIET_PERIOD, TIMEOUT, () -> writes(lab));
-                Await.pause(QUIET_PERIOD);
+                awaitQuiet(lab);
                 progress.step("measuring for " + period.toSeconds() + " s");
                 components.forEach(MeasuredComponent::begin);
                 Await.pause(period);
@@ -97,16 +103,29 @@ final class AtRest implements Measurement {
         }
     }
 
-    /**
-     * Counts the components' writes. Homes, statuses and Events are rate limited, so they continue after the last IP is
-     * assigned.
-     */
+    /** Homes, statuses and Events are rate limited, so their writes continue after the last IP is assigned. */
+    private static void awaitQuiet(Lab lab) {
+        long begin = System.nanoTime();
+        long lastWrite = begin;
+        long writes = writes(lab);
+        while (System.nanoTime() - lastWrite < QUIET_PERIOD.toNanos()) {
+            if (lastWrite - begin > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("the components still write after " + TIMEOUT.toMinutes() + " min");
+            }
+            Await.pause(POLL_INTERVAL);
+            long current = writes(lab);
+            if (current != writes) {
+                writes = current;
+                lastWrite = System.nanoTime();
+            }
+        }
+    }
+
     private static long writes(Lab lab) {
-        return Stream.of(Program.Kind.values())
-                .flatMap(kind -> lab.apiServer().audit(lab.user(kind)).stream())
-                .filter(request -> Set.of("create", "patch", "delete").contains(request.verb())
-                        && !request.resource().equals("leases"))
-                .count();
+        RequestCounts counts = lab.apiServer().requests();
+        return WRITTEN_RESOURCES.stream()
+                .mapToLong(resource -> counts.writes(resource, "") + counts.writes(resource, "status"))
+                .sum();
     }
 
     /** A component and its resource usage at the start of the measurement. */

@@ -56,9 +56,9 @@ final class BenchLab {
                 Lab.builder().nodes(nodes).withoutDataPath().withoutGossip().audited(), LARGE_POOL, progress);
     }
 
-    /** Like {@link #start(int, String, Progress)}, with gossip and an audit log of the components' API requests. */
-    static Lab startGossiping(int nodes, Progress progress) {
-        return start(Lab.builder().nodes(nodes).withoutDataPath().audited(), LARGE_POOL, progress);
+    /** Starts a lab with gossip, {@link #LARGE_POOL} and no data path. */
+    static Lab startGossiping(Lab.Builder builder, Progress progress) {
+        return start(builder.withoutDataPath(), LARGE_POOL, progress);
     }
 
     /** Starts a lab with gossip whose nodes serve the Services in the namespace {@link #PROBED}. */

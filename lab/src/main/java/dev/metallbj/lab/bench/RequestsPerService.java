@@ -37,7 +37,7 @@ final class RequestsPerService implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         int services = effort.of(1_000, 100);
-        try (Lab lab = BenchLab.startGossiping(NODES, progress)) {
+        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES).audited(), progress)) {
             new Session(lab, services, progress, rows).run();
         }
     }

@@ -44,7 +44,7 @@ final class StatusPageCost implements Measurement {
         Duration period = Duration.ofSeconds(effort.of(60, 20));
         try (Lab lab = BenchLab.start(NODES, BenchLab.LARGE_POOL, progress)) {
             progress.step("announcing " + services + " Services");
-            announce(lab, services);
+            announce(lab, services, progress);
             progress.step("starting the controller with resource limits");
             Cgroup limits = BenchLab.usersLimits(lab, "controller");
             Program controller = lab.startController(List.of(), Map.of(), Optional.of(limits));
@@ -70,11 +70,17 @@ final class StatusPageCost implements Measurement {
         }
     }
 
-    private static void announce(Lab lab, int count) {
-        ManyServices.create(lab, count);
+    /**
+     * Creates the Services while all components run. Each Service then gets its home node together with its IP, and the
+     * speakers' rate-limited status writes overlap with the creation.
+     */
+    private static void announce(Lab lab, int count, Progress progress) {
         Program controller = lab.startController();
-        AddressWatch.await(lab, ManyServices.NAMESPACE, count, TIMEOUT);
-        lab.nodes().forEach(lab::startSpeaker);
+        List<Program> speakers = lab.nodes().stream().map(lab::startSpeaker).toList();
+        controller.awaitReady(TIMEOUT);
+        speakers.forEach(speaker -> speaker.awaitReady(TIMEOUT));
+        ManyServices.create(lab, count);
+        progress.step("waiting for the speakers' statuses");
         var statuses = lab.kubernetes()
                 .genericKubernetesResources("metallb.io/v1beta1", "ServiceL2Status")
                 .inNamespace(lab.namespace());
