@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package actionlint pins the program that build.sh builds from the module proxy.
+// Package actionlint pins the tool that build.sh builds from the module proxy.
 package actionlint
 
 import _ "github.com/rhysd/actionlint/cmd/actionlint"

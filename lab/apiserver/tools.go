@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package apiserver pins the programs that build.sh builds from the module proxy.
+// Package apiserver pins the tools that build.sh builds from the module proxy.
 package apiserver
 
 import (

@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package helm pins the program that build.sh builds from the module proxy.
+// Package helm pins the tool that build.sh builds from the module proxy.
 package helm
 
 import _ "helm.sh/helm/v4/cmd/helm"

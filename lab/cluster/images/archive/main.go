@@ -1,5 +1,5 @@
-// Command archive wraps one static program as an image: archive NAME PROGRAM FILE writes an OCI archive whose only layer has the program at /program.
-// Nothing in it depends on the time or the machine.
+// Command archive wraps a static binary as an image. "archive NAME BINARY FILE" writes an OCI archive whose only layer
+// has the binary at /program. The output is reproducible.
 package main
 
 import (
@@ -94,7 +94,7 @@ func digest(content []byte) string { return fmt.Sprintf("sha256:%x", sha256.Sum2
 func encode(value any) []byte {
 	text, err := json.Marshal(value)
 	if err != nil {
-		panic(err) // maps, texts and numbers can always be written
+		panic(err) // marshaling maps, strings and numbers cannot fail
 	}
 	return text
 }

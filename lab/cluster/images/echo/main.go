@@ -1,5 +1,5 @@
-// Command echo is a user's program behind a Service: to every HTTP request on port 8080 it answers the name of its node ($NODE_NAME).
-// When it is told to end it goes on for three seconds, as programs behind a load balancer should: until then nobody sends it anything any more.
+// Command echo is a sample application that responds to HTTP requests on port 8080 with its node's name ($NODE_NAME).
+// After SIGTERM it keeps serving for three seconds, until the load balancer has stopped sending it traffic.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Command pause holds the namespaces of a pod: it waits until it is told to end.
+// Command pause holds a Pod's namespaces until it receives a termination signal.
 package main
 
 import (

@@ -43,18 +43,18 @@ public final class Advisories {
         String subject = "the " + dependencies.size() + " packages in the image";
         String text;
         if (url.isEmpty()) {
-            text = "Not looked up: no server was named (`OSV_URL`) that knows advisories about " + subject + ".\n";
+            text = "No lookup was done: set `OSV_URL` to an OSV server to check " + subject + ".\n";
         } else {
             try {
                 List<String> rows = rows(new OsvClient(url, timeout), dependencies);
                 text = rows.isEmpty()
-                        ? "On " + today + " there were none about " + subject + ".\n"
-                        : "Known on " + today + " about " + subject + ":\n\n"
+                        ? "On " + today + ", no advisories were known for " + subject + ".\n"
+                        : "Advisories known on " + today +  " for " + subject + ":\n\n"
                                 + "| id | package | version | summary | fixed in |\n|---|---|---|---|---|\n"
                                 + String.join("", rows);
             } catch (IOException e) {
-                text = "Not known: on " + today + " the server that was asked about " + subject
-                        + " gave no usable answer (" + escapeCell(String.valueOf(e.getMessage())) + ").\n";
+                text = "The lookup failed: on " + today + ", the query for " + subject
+                        + " got no usable response (" + escapeCell(String.valueOf(e.getMessage())) + ").\n";
             }
         }
         return "# Advisories\n\n" + text;

@@ -112,7 +112,7 @@ final class OsvClient {
         try {
             return HttpRequest.newBuilder(URI.create(url + path));
         } catch (IllegalArgumentException e) {
-            throw new IOException("no URL of HTTP: " + e.getMessage(), e);
+            throw new IOException("not an HTTP URL: " + e.getMessage(), e);
         }
     }
 
@@ -127,7 +127,7 @@ final class OsvClient {
             }
             return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new IOException("no JSON: " + e.getOriginalMessage(), e);
+            throw new IOException("invalid JSON: " + e.getOriginalMessage(), e);
         } catch (TimeoutException e) {
             future.cancel(true);
             throw new IOException("no response within " + timeout.toSeconds() + " s", e);

@@ -55,8 +55,8 @@ final class NodeCgroups {
     /** Lists the v1 hierarchies, which are recognizable by their {@code tasks} file. */
     private static List<Path> hierarchies() throws IOException {
         List<Path> hierarchies = new ArrayList<>();
-        try (var folders = Files.newDirectoryStream(CgroupHierarchy.ROOT, Files::isDirectory)) {
-            for (Path directory : folders) {
+        try (var directories = Files.newDirectoryStream(CgroupHierarchy.ROOT, Files::isDirectory)) {
+            for (Path directory : directories) {
                 if (Files.exists(directory.resolve("tasks"))) {
                     hierarchies.add(directory);
                 }

@@ -46,9 +46,9 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
     /** Returns the reason why routers cannot run on this machine, or empty if they can. */
     public static Optional<String> unavailable() {
         return Stream.of("vtysh", "birdc", "gobgpd", "exabgp")
-                .filter(program -> Commands.find(program).isEmpty())
+                .filter(command -> Commands.find(command).isEmpty())
                 .findFirst()
-                .map(program -> program + " is missing: lab/setup/packages.sh routers installs it");
+                .map(command -> command + " is missing: lab/setup/packages.sh routers installs it");
     }
 
     /** Returns the router's current paths for a prefix. */
@@ -106,7 +106,7 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
                 Duration.ofMillis(50),
                 START_TIMEOUT,
                 isUp,
-                () -> this + " does not start:\n" + daemons.getLast().logTail(20));
+                () -> this + " did not start:\n" + daemons.getLast().logTail(20));
     }
 
     final String run(String... argv) {

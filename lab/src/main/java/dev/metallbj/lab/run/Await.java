@@ -14,7 +14,6 @@ public final class Await {
     /**
      * Polls until {@code condition} holds, at intervals that grow from 1 ms to 50 ms.
      *
-     * @param timeout the timeout
      * @return false on timeout, or if the thread was interrupted; the interrupt flag stays set
      */
     public static boolean until(Duration timeout, BooleanSupplier condition) {
@@ -24,8 +23,6 @@ public final class Await {
     /**
      * Polls at a fixed interval, for conditions that are too expensive to check frequently.
      *
-     * @param pause the interval
-     * @param timeout the timeout
      * @return false on timeout, or if the thread was interrupted; the interrupt flag stays set
      */
     public static boolean every(Duration pause, Duration timeout, BooleanSupplier condition) {
@@ -68,7 +65,7 @@ public final class Await {
     /**
      * Polls until two consecutive results are equal, and returns that result.
      *
-     * @param quiet the interval; a value that is unchanged for this long counts as final
+     * @param quiet the interval; a value that is unchanged for this long counts as settled
      * @throws IllegalStateException if that takes longer than {@code timeout}
      */
     public static <T> T settled(Duration quiet, Duration timeout, Supplier<T> probe) {

@@ -27,15 +27,15 @@ final class RunCleaner {
 
     /** Removes the runs in {@code runs} whose owner is no longer alive. The caller holds the lock. */
     static void removeIn(Path runs) throws IOException {
-        List<Path> folders;
+        List<Path> directories;
         try (Stream<Path> files = Files.list(runs)) {
-            folders = files.filter(Files::isDirectory).toList();
+            directories = files.filter(Files::isDirectory).toList();
         }
-        for (Path directory : folders) {
+        for (Path directory : directories) {
             Records records = Records.open(directory);
             // A run without an owner was killed right after it created its directory, which it does under the lock.
             if (records.owner().filter(ProcessId::isAlive).isEmpty()) {
-                System.err.println("lab: removing what the killed run " + directory.getFileName() + " has left");
+                System.err.println("lab: cleaning up after the killed run " + directory.getFileName());
                 remove(records);
             }
         }

@@ -3,7 +3,7 @@ package dev.metallbj.lab.training;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,11 +60,11 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
     }
 
     /** Stops the recording component, which takes a few seconds to write its configuration. */
-    void end(Program program) {
-        int code = program.process().stop(TIMEOUT);
+    void end(Program component) {
+        int code = component.process().stop(TIMEOUT);
         if (code != 0 || !Files.exists(classes)) {
-            throw new IllegalStateException(program + " exited with " + code + " and recorded no classes:\n"
-                    + program.process().logTail(20));
+            throw new IllegalStateException(component + " exited with " + code + " and recorded no classes:\n"
+                    + component.process().logTail(20));
         }
     }
 
@@ -81,7 +81,7 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
                         .withEnvironment(Map.of("JAVA_HOME", System.getProperty("java.home"), "JAVA_OPTS", flags)));
         OptionalInt code = child.awaitExit(TIMEOUT);
         if (code.isEmpty() || code.getAsInt() != 0) {
-            throw new IllegalStateException("no AOT cache of the " + kind + ":\n" + child.logTail(20));
+            throw new IllegalStateException("cannot build the AOT cache of the " + kind + ":\n" + child.logTail(20));
         }
         try {
             Files.move(part, cache);

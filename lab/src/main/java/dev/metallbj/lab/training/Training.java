@@ -82,7 +82,7 @@ public final class Training {
     private static Optional<String> checkApiServer() {
         return Binaries.present().isPresent()
                 ? Optional.empty()
-                : Optional.of("there is no kube-apiserver; run make apiserver");
+                : Optional.of("kube-apiserver is not installed; run make apiserver");
     }
 
     private void run() {
@@ -111,7 +111,7 @@ public final class Training {
         addresses.forEach(ip ->
                 await("an ARP reply for " + ip, () -> !lab.client().arp(ip).isEmpty()));
         Program other = lab.startSpeaker(lab.nodes().getLast());
-        await("two members of the group", () -> speaker.members("alive") == 2);
+        await("two gossip members", () -> speaker.members("alive") == 2);
         apply("l2advertisement-full.yaml", OPERATOR_NAMESPACE);
         controller.metrics();
         speaker.metrics();
@@ -124,7 +124,7 @@ public final class Training {
                 .inNamespace(SERVICE_NAMESPACE)
                 .withName(SERVICES.getFirst())
                 .delete();
-        await("one member of the group", () -> speaker.members("alive") == 1);
+        await("one gossip member", () -> speaker.members("alive") == 1);
         await(
                 addresses.getLast() + " announced",
                 () -> !lab.client().arp(addresses.getLast()).isEmpty());
@@ -152,7 +152,7 @@ public final class Training {
     }
 
     private String awaitAddress(String service) {
-        await("an address of " + service, () -> !addresses(service).isEmpty());
+        await("an IP for " + service, () -> !addresses(service).isEmpty());
         return addresses(service).getFirst();
     }
 

@@ -77,7 +77,7 @@ class AdvisoriesTest {
         assertEquals("""
                 # Advisories
 
-                Known on 2026-01-02 about the 3 packages in the image:
+                Advisories known on 2026-01-02 for the 3 packages in the image:
 
                 | id | package | version | summary | fixed in |
                 |---|---|---|---|---|
@@ -116,17 +116,17 @@ class AdvisoriesTest {
     @Test
     void reportsNoAdvisoriesWithTheDate() throws IOException {
         serve(Map.of());
-        assertEquals("# Advisories\n\nOn 2026-01-02 there were none about the 3 packages in the image.\n", page(url()));
+        assertEquals("# Advisories\n\nOn 2026-01-02, no advisories were known for the 3 packages in the image.\n", page(url()));
     }
 
     @Test
     void reportsWhyTheLookupFailed() throws IOException {
         assertReason("`OSV_URL`", "");
         assertReason("status 404", url());
-        assertReason("no URL of HTTP", "no url");
-        assertReason("no URL of HTTP", "osv.example");
+        assertReason("not an HTTP URL", "no url");
+        assertReason("not an HTTP URL", "osv.example");
         server.createContext("/text", exchange -> respond(exchange, "<html>"));
-        assertReason("no JSON", url() + "/text");
+        assertReason("invalid JSON", url() + "/text");
         server.createContext("/short", exchange -> respond(exchange, "{\"results\": [{}]}"));
         assertReason("1 results for 3 queries", url() + "/short");
         server.createContext(
@@ -135,7 +135,7 @@ class AdvisoriesTest {
                         exchange,
                         "{\"results\": [" + "{\"next_page_token\": \"x\"},".repeat(2)
                                 + "{\"next_page_token\": \"x\"}]}"));
-        assertReason("no end of pages", url() + "/endless");
+        assertReason("pagination did not end", url() + "/endless");
         String gone = url();
         server.stop(0);
         assertReason("ConnectException", gone);
@@ -149,7 +149,7 @@ class AdvisoriesTest {
             exchange.getResponseBody().flush();
         });
         String page = Advisories.page(dependencies(), url(), Duration.ofSeconds(1), TODAY);
-        assertTrue(page.contains("no answer within 1 s"), page);
+        assertTrue(page.contains("no response within 1 s"), page);
     }
 
     private void assertReason(String reason, String url) throws IOException {
