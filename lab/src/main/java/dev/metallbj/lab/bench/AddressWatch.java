@@ -15,21 +15,21 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** Watches the Services of a namespace, and records their IPs and when each IP appeared. Thread-safe. */
-final class AddressWatch implements AutoCloseable {
+public final class AddressWatch implements AutoCloseable {
     /**
      * An IP in a Service's status.
      *
      * @param ip the first entry of {@code status.loadBalancer.ingress}
      * @param nanoTime when the watch event arrived, by {@link System#nanoTime}
      */
-    record Seen(String ip, long nanoTime) {}
+    public record Seen(String ip, long nanoTime) {}
 
     private final String namespace;
     private final Map<String, Seen> seen = new HashMap<>();
     private final SharedIndexInformer<Service> informer;
 
     /** Starts the watch, and returns once the existing Services are recorded. */
-    AddressWatch(KubernetesClient client, String namespace) {
+    public AddressWatch(KubernetesClient client, String namespace) {
         this.namespace = namespace;
         this.informer = client.services().inNamespace(namespace).inform(new EventHandler());
         // The handler also receives the existing Services, but possibly after this constructor has returned.
@@ -37,7 +37,7 @@ final class AddressWatch implements AutoCloseable {
     }
 
     /** Waits until {@code count} Services have an IP, and returns the IPs. Fails like {@link #requireCount}. */
-    static Map<String, Seen> await(Lab lab, String namespace, int count, Duration limit) {
+    public static Map<String, Seen> await(Lab lab, String namespace, int count, Duration limit) {
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), namespace)) {
             watch.requireCount(count, limit);
             return watch.addresses();
@@ -83,17 +83,17 @@ final class AddressWatch implements AutoCloseable {
     }
 
     /** Returns the IPs by Service name. Services without an IP are omitted. */
-    synchronized Map<String, Seen> addresses() {
+    public synchronized Map<String, Seen> addresses() {
         return Map.copyOf(seen);
     }
 
     /** Returns the number of Services that have an IP. */
-    synchronized int count() {
+    public synchronized int count() {
         return seen.size();
     }
 
     /** Returns the number of Services that have an IP in the range. */
-    synchronized int count(IpRange range) {
+    public synchronized int count(IpRange range) {
         return (int) seen.values().stream()
                 .filter(address -> range.contains(IpAddress.parse(address.ip)))
                 .count();
@@ -102,7 +102,7 @@ final class AddressWatch implements AutoCloseable {
     /**
      * Returns the time of the first assignment after {@code nanoTime}, if any. Both are {@link System#nanoTime} values.
      */
-    synchronized OptionalLong firstAfter(long nanoTime) {
+    public synchronized OptionalLong firstAfter(long nanoTime) {
         return seen.values().stream()
                 .mapToLong(Seen::nanoTime)
                 .filter(time -> time - nanoTime > 0)
@@ -110,7 +110,7 @@ final class AddressWatch implements AutoCloseable {
     }
 
     /** Waits until {@code wanted} Services have an IP. Returns false on timeout. */
-    synchronized boolean awaitCount(int wanted, Duration limit) {
+    public synchronized boolean awaitCount(int wanted, Duration limit) {
         return Notified.await(this, limit, () -> seen.size() == wanted);
     }
 
@@ -119,7 +119,7 @@ final class AddressWatch implements AutoCloseable {
      *
      * @throws IllegalStateException on timeout
      */
-    void requireCount(int wanted, Duration limit) {
+    public void requireCount(int wanted, Duration limit) {
         if (!awaitCount(wanted, limit)) {
             throw new IllegalStateException(
                     "only " + count() + " of " + wanted + " Services of " + namespace + " have an address");
@@ -131,7 +131,7 @@ final class AddressWatch implements AutoCloseable {
      *
      * @throws IllegalStateException on timeout
      */
-    synchronized Seen awaitAddress(String name, Duration limit) {
+    public synchronized Seen awaitAddress(String name, Duration limit) {
         Notified.await(this, limit, () -> seen.containsKey(name));
         Seen address = seen.get(name);
         if (address == null) {

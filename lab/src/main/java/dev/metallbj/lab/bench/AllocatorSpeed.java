@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
 /** Measures with JMH how many times per second the allocator can allocate and release an IP. */
-final class AllocatorSpeed implements Measurement {
+public final class AllocatorSpeed implements Measurement {
     private static final double TARGET_PER_SECOND = 300_000;
     /** The maximum slowdown between pools of different sizes that have the same number of IPs in use. */
     private static final double MAX_SLOWDOWN = 2;

@@ -14,13 +14,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Counts the Services that speakers announce according to their logs, and those that the election assigns to them. */
-final class Announced {
+public final class Announced {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private Announced() {}
 
     /** Returns for how many of these IPs the node wins the election when all nodes are candidates. */
-    static int share(Node node, List<Node> nodes, Collection<AddressWatch.Seen> addresses) {
+    public static int share(Node node, List<Node> nodes, Collection<AddressWatch.Seen> addresses) {
         List<String> names = nodes.stream().map(Node::name).toList();
         int share = 0;
         for (AddressWatch.Seen address : addresses) {
@@ -34,7 +34,7 @@ final class Announced {
     }
 
     /** Counts the Services that the speaker currently announces. Reads its log, which costs the speaker no CPU time. */
-    static int count(Program speaker) {
+    public static int count(Program speaker) {
         Set<String> services = new HashSet<>();
         for (LogLine line : speaker.log()) {
             switch (line.event()) {
@@ -47,7 +47,7 @@ final class Announced {
     }
 
     /** Counts the Services that these speakers announce in total. */
-    static int count(Collection<Program> speakers) {
+    public static int count(Collection<Program> speakers) {
         return speakers.stream().mapToInt(Announced::count).sum();
     }
 
@@ -56,7 +56,7 @@ final class Announced {
      *
      * @throws IllegalStateException on timeout; the message includes the end of a speaker's log
      */
-    static void await(int wanted, Duration limit, Collection<Program> speakers) {
+    public static void await(int wanted, Duration limit, Collection<Program> speakers) {
         Await.require(
                 POLL_INTERVAL,
                 limit,
@@ -70,7 +70,7 @@ final class Announced {
     }
 
     /** Returns the {@link System#nanoTime} at which the speaker logged its first announcement, if it has. */
-    static OptionalLong first(Program speaker) {
+    public static OptionalLong first(Program speaker) {
         return speaker.log().stream()
                 .filter(line -> line.event().equals("serviceAnnounced"))
                 .mapToLong(LogLine::nanoTime)

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /**
  * Measures a speaker's ARP throughput and CPU time per reply, with concurrent requests and increasing numbers of IPs.
  */
-final class AnswerRate implements Measurement {
+public final class AnswerRate implements Measurement {
     private static final double MIN_REPLIES_PER_SECOND = 40_000;
     private static final int IN_FLIGHT = 32;
     private static final int BASELINE_IPS = 10;

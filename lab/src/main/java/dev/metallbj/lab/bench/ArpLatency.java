@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Compares a speaker's ARP reply latency with that of the kernel on the same node, in alternating requests. */
-final class ArpLatency implements Measurement {
+public final class ArpLatency implements Measurement {
     private static final double LIMIT_MILLIS = 1;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 

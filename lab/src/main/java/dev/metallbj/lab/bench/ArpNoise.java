@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /** Measures the CPU time that a speaker spends on ARP requests for IPs that it does not announce. */
-final class ArpNoise implements Measurement {
+public final class ArpNoise implements Measurement {
     private static final int REQUESTS = 10_000;
     private static final double OUTSIDE_LIMIT_MILLIS = 5;
     private static final double INSIDE_LIMIT_MILLIS = 200;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip
  * and keep their watches open.
  */
-final class AtRest implements Measurement {
+public final class AtRest implements Measurement {
     /** The memory targets apply up to this many Services. */
     private static final int TYPICAL_SERVICES = 1_300;
 

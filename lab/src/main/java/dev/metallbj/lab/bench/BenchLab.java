@@ -6,21 +6,21 @@ import dev.metallbj.lab.project.ProjectFiles;
 import java.util.Map;
 
 /** Starts labs for benchmarks, with the CRDs, one pool and one advertisement. The caller closes the lab. */
-final class BenchLab {
+public final class BenchLab {
     /**
      * For more Services than the documentation ranges can hold. Reserved for benchmarks (RFC 2544) and never routed.
      * Does not overlap the lab's cluster IPs.
      */
-    static final String LARGE_POOL = "198.19.0.0/16";
+    public static final String LARGE_POOL = "198.19.0.0/16";
 
     /** For benchmarks with few IPs (RFC 5737). */
-    static final String SMALL_POOL = "192.0.2.0/24";
+    public static final String SMALL_POOL = "192.0.2.0/24";
 
     /** The IPv6 documentation range (RFC 3849). */
-    static final String IPV6_POOL = "2001:db8:100::/64";
+    public static final String IPV6_POOL = "2001:db8:100::/64";
 
     /** The only namespace whose Services get traffic served in a lab from {@link #startProbed}. */
-    static final String PROBED = "probed";
+    public static final String PROBED = "probed";
 
     private static final int USERS_MILLI_CPU = 100;
     private static final long USERS_MEMORY = 100L << 20;
@@ -41,38 +41,38 @@ final class BenchLab {
     /**
      * Starts a lab without gossip, so that a single speaker announces only its node's share. {@code pool} is a CIDR.
      */
-    static Lab start(int nodes, String pool, Progress progress) {
+    public static Lab start(int nodes, String pool, Progress progress) {
         return start(Lab.builder().nodes(nodes).withoutDataPath().withoutGossip(), pool, progress);
     }
 
     /** Like {@link #start(int, String, Progress)}, without pools and advertisements. */
-    static Lab startWithoutPools(int nodes, Progress progress) {
+    public static Lab startWithoutPools(int nodes, Progress progress) {
         return start(Lab.builder().nodes(nodes).withoutDataPath().withoutGossip(), progress);
     }
 
     /** Like {@link #start(int, String, Progress)}, and records the components' API requests. */
-    static Lab startAudited(int nodes, Progress progress) {
+    public static Lab startAudited(int nodes, Progress progress) {
         return start(
                 Lab.builder().nodes(nodes).withoutDataPath().withoutGossip().audited(), LARGE_POOL, progress);
     }
 
     /** Starts a lab with gossip, {@link #LARGE_POOL} and no data path. */
-    static Lab startGossiping(Lab.Builder builder, Progress progress) {
+    public static Lab startGossiping(Lab.Builder builder, Progress progress) {
         return start(builder.withoutDataPath(), LARGE_POOL, progress);
     }
 
     /** Starts a lab with gossip whose nodes serve the Services in the namespace {@link #PROBED}. */
-    static Lab startProbed(int nodes, Progress progress) {
+    public static Lab startProbed(int nodes, Progress progress) {
         return startProbed(Lab.builder().nodes(nodes), progress);
     }
 
     /** Like {@link #startProbed(int, Progress)}, with custom lab settings. */
-    static Lab startProbed(Lab.Builder builder, Progress progress) {
+    public static Lab startProbed(Lab.Builder builder, Progress progress) {
         return start(builder.dataPathFor(PROBED), SMALL_POOL + ", " + LARGE_POOL, progress);
     }
 
     /** Creates a cgroup with the resource limits that users commonly set: 100m of CPU and 100Mi of memory. */
-    static Cgroup usersLimits(Lab lab, String name) {
+    public static Cgroup usersLimits(Lab lab, String name) {
         return Cgroup.create(lab.run(), name, USERS_MILLI_CPU, USERS_MEMORY);
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Compares a speaker with FRR's daemons when both advertise the same large set of routes to two BIRD routers. */
-final class BgpManyRoutes {
+public final class BgpManyRoutes {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final double MIB = 1 << 20;
@@ -44,7 +44,7 @@ final class BgpManyRoutes {
                 .toList();
     }
 
-    static void measure(Effort effort, Progress progress, Consumer<Row> rows) {
+    public static void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
             BgpManyRoutes bench = new BgpManyRoutes(lab, effort.of(10_000, 1_000));
             progress.step("creating " + bench.count + " Services");

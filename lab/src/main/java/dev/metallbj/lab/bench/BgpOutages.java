@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Measures a client's packet loss when a node, speaker, session or router fails. The client is behind an FRR router
  * that spreads its flows over three nodes with ECMP.
  */
-final class BgpOutages {
+public final class BgpOutages {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
@@ -48,7 +48,7 @@ final class BgpOutages {
                 lab.nodes().stream().map(one -> lab.startSpeaker(one)).toList().getFirst();
     }
 
-    static void measure(Effort effort, Progress progress, Consumer<Row> rows) {
+    public static void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Lab lab = Lab.builder()
                 .crds(ProjectFiles.get("crds/manifests"))
                 .onProgress(progress::step)

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Captures the gratuitous ARP frames that the lab's client receives until this object is closed. Not thread-safe. */
-final class Claims implements AutoCloseable {
+public final class Claims implements AutoCloseable {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -21,7 +21,7 @@ final class Claims implements AutoCloseable {
     private final Set<String> moved;
 
     /** Starts the capture. {@code moved} holds the IPs that are expected to be claimed. */
-    Claims(Lab lab, Set<String> moved) {
+    public Claims(Lab lab, Set<String> moved) {
         this.wire = lab.client().capture("arp");
         this.moved = moved;
     }
@@ -32,7 +32,7 @@ final class Claims implements AutoCloseable {
      * @param from the reference time, by {@link System#nanoTime}
      * @param limitMillis the target for the last frame of the round
      */
-    List<Measure> measures(long from, double limitMillis) {
+    public List<Measure> measures(long from, double limitMillis) {
         List<Long> replies = new ArrayList<>();
         List<Long> round = new ArrayList<>();
         timesByAddress().values().forEach(times -> {
@@ -54,7 +54,7 @@ final class Claims implements AutoCloseable {
     }
 
     /** Returns the peak number of frames per second after the first round. */
-    Measure laterInASecond() {
+    public Measure laterInASecond() {
         List<Long> later = new ArrayList<>();
         timesByAddress()
                 .values()
@@ -65,7 +65,7 @@ final class Claims implements AutoCloseable {
     /**
      * Returns the largest number of these {@link System#nanoTime} values, in any order, that fall within one second.
      */
-    static int mostInASecond(List<Long> times) {
+    public static int mostInASecond(List<Long> times) {
         List<Long> sorted = times.stream().sorted().toList();
         int most = 0;
         int begin = 0;
@@ -79,7 +79,7 @@ final class Claims implements AutoCloseable {
     }
 
     /** Counts the frames for IPs that did not move. */
-    Measure forOthers() {
+    public Measure forOthers() {
         long others = claims().stream()
                 .filter(claim -> !moved.contains(claim.ip().toString()))
                 .count();

@@ -4,7 +4,7 @@ import dev.metallbj.lab.probe.UdpProbe;
 import java.util.function.Consumer;
 
 /** Measures the outage after the announcing node is unplugged, from the last answered probe to the next one. */
-final class Failover implements Measurement {
+public final class Failover implements Measurement {
     private static final double MEDIAN_LIMIT_MILLIS = 400;
     private static final double LIMIT_MILLIS = 600;
 

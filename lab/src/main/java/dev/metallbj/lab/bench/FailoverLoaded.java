@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Measures failover like {@link Failover}, under load: each speaker is limited to 100m and 100Mi, and there are 1,300
  * Services and an ARP storm. Also checks that no live speaker is declared dead.
  */
-final class FailoverLoaded implements Measurement {
+public final class FailoverLoaded implements Measurement {
     private static final int SERVICES = 1_300;
     private static final int MILLI_CPU = 100;
     private static final int FOREIGN_PER_MILLI = 5;

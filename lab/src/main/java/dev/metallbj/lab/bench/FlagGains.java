@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * <p>With some flags the JVM rejects the AOT cache, which costs more than the flag saves. Such a row is marked, and
  * must be compared with the row that only disables the cache.
  */
-final class FlagGains implements Measurement {
+public final class FlagGains implements Measurement {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SETTLE_TIME = Duration.ofSeconds(8);
     /** Marks a row that is comparable only with the row "the same". */

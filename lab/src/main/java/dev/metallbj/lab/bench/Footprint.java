@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * limits of 100m and 100Mi. One component runs at a time. The speaker is on one of three nodes, so it announces about a
  * third of the Services.
  */
-final class Footprint implements Measurement {
+public final class Footprint implements Measurement {
     private static final int SERVICES = 1_300;
     private static final int MAX_SERVICES = 10_000;
     private static final int NODES = 3;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * case the IP must not move. Also covers a node that fails while it has a stand-in, and a switch that drops the
  * stand-in's replies.
  */
-final class GoneSpeakers implements Measurement {
+public final class GoneSpeakers implements Measurement {
     private static final int MILLI_CPU = 100;
 
     /** How long the node has no speaker, during a rolling update or after a crash. */

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * members run in this JVM on loopback sockets, with encryption and the fast profile. Results are means over all
  * members.
  */
-final class GossipCost implements Measurement {
+public final class GossipCost implements Measurement {
     private static final Duration WARM_UP = Duration.ofSeconds(10);
 
     @Override

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * declare each other dead, but must not take over any IP. Measures what the client observes and, with 1,000 IPs, the
  * rate of ownership probes.
  */
-final class GossipCut implements Measurement {
+public final class GossipCut implements Measurement {
     private static final int IP_COUNT = 1_000;
     private static final double MAX_PROBES_PER_SECOND = 200;
     private static final Duration RUN_INTERVAL = Duration.ofSeconds(3);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * partition heals all speakers see each other again, and how long a node other than the final owner still replies for
  * an IP.
  */
-final class HealedPartition implements Measurement {
+public final class HealedPartition implements Measurement {
     private static final Duration PARTITION_TIME = Duration.ofSeconds(15);
     private static final double LIMIT_MILLIS = 1_000;
     private static final int ADDRESSES = 6;

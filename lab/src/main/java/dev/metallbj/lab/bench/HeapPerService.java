@@ -15,7 +15,7 @@ import java.util.Map;
  * Measures the heap that each additional Service retains, by counting the live objects of both running components at
  * different sizes. All Services have IPs, and the speaker announces a third of them. Not thread-safe.
  */
-final class HeapPerService implements AutoCloseable {
+public final class HeapPerService implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -29,7 +29,7 @@ final class HeapPerService implements AutoCloseable {
     private static final int LISTED_CLASSES = 25;
 
     /** The live objects of both components at one number of Services. */
-    record Count(int services, LiveHeap controller, LiveHeap speaker) {}
+    public record Count(int services, LiveHeap controller, LiveHeap speaker) {}
 
     private final Lab lab;
     private final Progress progress;
@@ -40,7 +40,7 @@ final class HeapPerService implements AutoCloseable {
     private final Program speaker;
 
     /** Starts both components, without any Services. */
-    HeapPerService(Lab lab, Progress progress) {
+    public HeapPerService(Lab lab, Progress progress) {
         this.lab = lab;
         this.progress = progress;
         this.node = lab.nodes().getFirst();
@@ -51,7 +51,7 @@ final class HeapPerService implements AutoCloseable {
     }
 
     /** Adds Services up to {@code wanted}, and counts the live objects once both components are idle. */
-    Count count(int wanted) {
+    public Count count(int wanted) {
         progress.step("adding Services up to " + wanted);
         services.grow(wanted);
         watch.requireCount(wanted, TIMEOUT);
@@ -69,13 +69,13 @@ final class HeapPerService implements AutoCloseable {
     }
 
     /** Returns the bytes per added Service, excluding the buffers of recently active threads. */
-    static double bytes(LiveHeap few, LiveHeap many, int difference) {
+    public static double bytes(LiveHeap few, LiveHeap many, int difference) {
         long buffers = many.since(few).getOrDefault(BUFFER_CLASS, 0L);
         return (double) (many.total() - few.total() - buffers) / difference;
     }
 
     /** Returns the bytes per added Service by class, largest first, such as {@code 48.0 java.lang.String}. */
-    static List<String> byClass(LiveHeap few, LiveHeap many, int difference) {
+    public static List<String> byClass(LiveHeap few, LiveHeap many, int difference) {
         List<Map.Entry<String, Long>> all = new ArrayList<>(many.since(few).entrySet());
         all.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
         return all.stream()

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Measures how soon a speaker replies on a second interface that is brought up, gets a new MAC, leaves a bridge or is
  * recreated. The client sends a request every 2 ms. The time includes starting the {@code ip} command.
  */
-final class InterfaceChanges implements Measurement {
+public final class InterfaceChanges implements Measurement {
     private static final double LIMIT_MILLIS = 150;
     private static final Duration REQUEST_INTERVAL = Duration.ofMillis(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * Checks that both components become ready on every start with 10,000 Services, each limited to 100m and 100Mi. They
  * start simultaneously, as after a node reboot.
  */
-final class LimitedStarts implements Measurement {
+public final class LimitedStarts implements Measurement {
     private static final int SERVICES = 10_000;
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

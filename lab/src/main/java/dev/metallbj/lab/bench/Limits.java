@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * Starts both components, limited to 100m and 100Mi, in three clusters: a large typical one, one with ten times the
  * Services, endpoints and pools, and one that also has ten times the nodes. CPU time must grow at most linearly.
  */
-final class Limits implements Measurement {
+public final class Limits implements Measurement {
     static final ClusterSize TYPICAL_SIZE = new ClusterSize(1_000, 10, 100, 100);
     private static final int SCALE_FACTOR = 10;
     private static final String CPU = "CPU time";

@@ -20,7 +20,7 @@ import java.util.function.ToDoubleFunction;
  * Measures how long the controller takes to assign IPs to Services that exist when it starts, compared with
  * {@link PlainLoop}. The two run alternately in the same lab with the same JVM flags, and are timed from process start.
  */
-final class ManyAssignments implements Measurement {
+public final class ManyAssignments implements Measurement {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 10_000);
     private static final double LIMIT = 1.3;
     private static final double WRITES_LIMIT = 1.05;

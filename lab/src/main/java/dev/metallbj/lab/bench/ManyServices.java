@@ -15,8 +15,8 @@ import java.util.List;
  * Creates many LoadBalancer Services in one namespace, with concurrent requests. Each has typical Helm labels, two
  * ports and an EndpointSlice, by default with one ready endpoint per node. Not thread-safe.
  */
-final class ManyServices {
-    static final String NAMESPACE = "many";
+public final class ManyServices {
+    public static final String NAMESPACE = "many";
 
     private static final String UNASSIGNED = """
             {"metadata": {"annotations": {"metallb.io/ip-allocated-from-pool": null}}, "status": null}""";
@@ -35,12 +35,12 @@ final class ManyServices {
     }
 
     /** Creates only the namespace. */
-    static ManyServices none(Lab lab) {
+    public static ManyServices none(Lab lab) {
         return none(lab, NAMESPACE);
     }
 
     /** Like {@link #none(Lab)}, in another namespace. */
-    static ManyServices none(Lab lab, String namespace) {
+    public static ManyServices none(Lab lab, String namespace) {
         return none(lab, lab.nodes(), lab.nodes().size(), namespace);
     }
 
@@ -50,7 +50,7 @@ final class ManyServices {
      * @param nodes the nodes that get the endpoints, round-robin
      * @param endpoints up to 100, the size of the slices that Kubernetes creates
      */
-    static ManyServices none(Lab lab, List<Node> nodes, int endpoints) {
+    public static ManyServices none(Lab lab, List<Node> nodes, int endpoints) {
         return none(lab, nodes, endpoints, NAMESPACE);
     }
 
@@ -60,24 +60,24 @@ final class ManyServices {
     }
 
     /** Creates the namespace and the Services. 1,300 take about 5 s on two idle cores. */
-    static ManyServices create(Lab lab, int count) {
+    public static ManyServices create(Lab lab, int count) {
         ManyServices services = none(lab);
         services.grow(count);
         return services;
     }
 
     /** Creates Services until there are {@code wanted}. */
-    void grow(int wanted) {
+    public void grow(int wanted) {
         ParallelWrites.forEach(count, wanted, this::create);
         count = wanted;
     }
 
-    int count() {
+    public int count() {
         return count;
     }
 
     /** Clears the IPs from all statuses so that they can be assigned again. The controller must be stopped. */
-    void clearAddresses() {
+    public void clearAddresses() {
         ParallelWrites.forEach(
                 0,
                 count,

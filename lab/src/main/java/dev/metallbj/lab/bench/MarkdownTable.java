@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Formats a benchmark's rows as a Markdown table, with padded columns so that it is readable as plain text. */
-final class MarkdownTable {
+public final class MarkdownTable {
     private static final String EMPTY_CELL = "–";
 
     private final List<List<String>> lines = new ArrayList<>();
 
     /** Uses the columns of all rows in order of first appearance. A row may lack some of them. */
-    MarkdownTable(List<Row> rows) {
+    public MarkdownTable(List<Row> rows) {
         Map<String, String> columns = new LinkedHashMap<>();
         rows.forEach(row -> row.measures().forEach(m -> columns.putIfAbsent(m.name(), heading(m))));
         List<String> head = new ArrayList<>(List.of("scenario"));
@@ -49,7 +49,7 @@ final class MarkdownTable {
     }
 
     /** Formats a number with about three significant digits, which is more than a second run would reproduce. */
-    static String number(double value) {
+    public static String number(double value) {
         double size = Math.abs(value);
         if (size >= 1000) {
             return String.format(Locale.ROOT, "%,d", Math.round(value));
@@ -62,7 +62,7 @@ final class MarkdownTable {
     }
 
     /** Returns the table, with a newline after each row. */
-    String text() {
+    public String text() {
         int[] widths = new int[lines.getFirst().size()];
         lines.forEach(line -> {
             for (int i = 0; i < widths.length; i++) {

@@ -10,26 +10,26 @@ import java.util.OptionalDouble;
  * @param limit the target, or empty if the value is informational
  * @param least whether the target is a minimum instead of an exclusive maximum
  */
-record Measure(String name, double value, String unit, OptionalDouble limit, boolean least) {
+public record Measure(String name, double value, String unit, OptionalDouble limit, boolean least) {
     /** Passed to {@link #below} for a value without a target. */
-    static final double NO_LIMIT = Double.POSITIVE_INFINITY;
+    public static final double NO_LIMIT = Double.POSITIVE_INFINITY;
 
-    static Measure of(String name, double value, String unit) {
+    public static Measure of(String name, double value, String unit) {
         return new Measure(name, value, unit, OptionalDouble.empty(), false);
     }
 
     /** Returns a copy with an exclusive maximum as its target. */
-    Measure below(double bound) {
+    public Measure below(double bound) {
         return bound == NO_LIMIT ? this : new Measure(name, value, unit, OptionalDouble.of(bound), false);
     }
 
     /** Returns a copy with a minimum as its target. */
-    Measure atLeast(double bound) {
+    public Measure atLeast(double bound) {
         return new Measure(name, value, unit, OptionalDouble.of(bound), true);
     }
 
     /** Returns whether the value misses its target. */
-    boolean missed() {
+    public boolean missed() {
         return limit.isPresent() && (least ? value < limit.getAsDouble() : value >= limit.getAsDouble());
     }
 }

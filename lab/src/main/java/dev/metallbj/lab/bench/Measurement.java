@@ -2,8 +2,8 @@ package dev.metallbj.lab.bench;
 
 import java.util.function.Consumer;
 
-/** Runs a {@link Figure}. */
-interface Measurement {
+/** Takes the measurements of one benchmark. */
+public interface Measurement {
     /**
      * Runs the benchmark, which takes seconds to minutes.
      *

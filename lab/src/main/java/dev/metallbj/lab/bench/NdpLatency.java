@@ -4,7 +4,7 @@ import dev.metallbj.lab.probe.Questioner;
 import java.util.function.Consumer;
 
 /** Compares a speaker's neighbor solicitation reply latency with that of the kernel on the same node. */
-final class NdpLatency implements Measurement {
+public final class NdpLatency implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (OneAddress cluster = OneAddress.startIpv6(progress);

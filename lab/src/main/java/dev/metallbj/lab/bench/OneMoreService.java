@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Measures the time from the request that creates a Service until a watch delivers its IP. */
-final class OneMoreService implements Measurement {
+public final class OneMoreService implements Measurement {
     private static final List<Integer> EXISTING_COUNTS = List.of(0, 1_000, 10_000);
     private static final double MEDIAN_LIMIT_MILLIS = 15;
     private static final double LIMIT_MILLIS = 100;

@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 
 /** Writes many numbered objects concurrently. */
-final class ParallelWrites {
+public final class ParallelWrites {
     // More concurrency does not speed up an API server on two cores.
     private static final int CONCURRENCY = 8;
 
@@ -20,7 +20,7 @@ final class ParallelWrites {
      *
      * @throws IllegalStateException if a write fails; others may have succeeded
      */
-    static void forEach(int from, int to, IntConsumer write) {
+    public static void forEach(int from, int to, IntConsumer write) {
         try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY)) {
             List<Future<?>> all = new ArrayList<>();
             for (int i = from; i < to; i++) {

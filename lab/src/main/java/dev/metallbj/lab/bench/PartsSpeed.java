@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
 /** Measures single operations of the speaker's pure code with JMH. */
-final class PartsSpeed implements Measurement {
+public final class PartsSpeed implements Measurement {
     /** A JMH class, the row names for its methods, and the name of its size parameter. */
     private record Part(Class<?> benchmark, List<Named> methods, String counted) {}
 

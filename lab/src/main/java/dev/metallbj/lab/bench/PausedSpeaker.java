@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Pauses the announcing speaker for 5 s with SIGSTOP and SIGCONT. Stand-ins are disabled, so another node takes over
  * the IP. The resumed speaker must not reply for the IP until it is moved back.
  */
-final class PausedSpeaker implements Measurement {
+public final class PausedSpeaker implements Measurement {
     private static final Duration PAUSE_TIME = Duration.ofSeconds(5);
     private static final Duration SETTLE_TIME = Duration.ofSeconds(4);
     private static final ProbedCluster.Settings SETTINGS =

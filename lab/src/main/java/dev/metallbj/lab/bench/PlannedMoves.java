@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /**
  * Measures what a client observes when an IP moves off a healthy node, for each possible cause, and when it moves back.
  */
-final class PlannedMoves implements Measurement {
+public final class PlannedMoves implements Measurement {
     private static final String EXCLUDE_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
     private static final int MILLI_CPU = 100;
     /** Short enough to resolve an overlap of a few milliseconds between two nodes. */

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.openjdk.jmh.results.RunResult;
 
 /** Measures with JMH how long the controller takes to plan 10,000 Services, excluding the API writes. */
-final class PlanningSpeed implements Measurement {
+public final class PlanningSpeed implements Measurement {
     private static final String PARAMETER = "kind";
 
     @Override

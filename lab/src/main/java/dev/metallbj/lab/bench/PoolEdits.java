@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * Measures the effect of pool edits with 10,000 Services. Services that must move do so quickly, an edit that moves
  * none causes no writes, and an edit that helps no pending Service causes almost none.
  */
-final class PoolEdits implements Measurement {
+public final class PoolEdits implements Measurement {
     private static final double LIMIT_SECONDS = 5;
     private static final double WRITES_PER_SERVICE = 1.05;
     /** The controller may update the messages of pending Services, but only a few at a time. */

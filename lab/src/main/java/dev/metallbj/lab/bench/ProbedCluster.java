@@ -24,13 +24,13 @@ import java.util.Optional;
  * A three-node cluster with gossip and a UDP Service for a client to probe, for benchmarks in which nodes fail or
  * leave. The controller is stopped once all Services have IPs. Not thread-safe.
  */
-final class ProbedCluster implements AutoCloseable {
-    static final String SERVICE = "echo";
-    static final String IP = "192.0.2.10";
-    static final int PORT = 7;
+public final class ProbedCluster implements AutoCloseable {
+    public static final String SERVICE = "echo";
+    public static final String IP = "192.0.2.10";
+    public static final int PORT = 7;
 
     /** The timeout for recovery after a fault. It is not a benchmark target. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final int NODES = 3;
     private static final Duration THROTTLED_TIMEOUT = Duration.ofMinutes(5);
@@ -59,18 +59,18 @@ final class ProbedCluster implements AutoCloseable {
      * @param speakerOptions the speakers' JAVA_OPTS
      * @param speakerFlags the speakers' command-line flags
      */
-    record Settings(int others, int milliCpu, String speakerOptions, List<String> speakerFlags) {
-        static final Settings NOTHING_ELSE = new Settings(0, 0);
+    public record Settings(int others, int milliCpu, String speakerOptions, List<String> speakerFlags) {
+        public static final Settings NOTHING_ELSE = new Settings(0, 0);
 
-        Settings(int others, int milliCpu) {
+        public Settings(int others, int milliCpu) {
             this(others, milliCpu, "", List.of());
         }
 
-        Settings withSpeakerOptions(String options) {
+        public Settings withSpeakerOptions(String options) {
             return new Settings(others, milliCpu, options, speakerFlags);
         }
 
-        Settings withSpeakerFlags(String... flags) {
+        public Settings withSpeakerFlags(String... flags) {
             return new Settings(others, milliCpu, speakerOptions, List.of(flags));
         }
     }
@@ -81,7 +81,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Starts the cluster, and returns once every Service is announced by its elected node. */
-    static ProbedCluster start(Settings settings, Progress progress) {
+    public static ProbedCluster start(Settings settings, Progress progress) {
         Lab lab = BenchLab.startProbed(NODES, progress);
         try {
             ProbedCluster cluster = new ProbedCluster(lab, settings);
@@ -95,7 +95,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Creates the Service that the client uses, with an endpoint on every node. */
-    static void createService(Lab lab) {
+    public static void createService(Lab lab) {
         lab.apiServer().manifests().createNamespace(BenchLab.PROBED);
         lab.apiServer().manifests().applyText(MANIFEST, BenchLab.PROBED, Map.of("NAME", SERVICE, "ADDRESS", IP));
         lab.endpoints().setReady(BenchLab.PROBED, SERVICE, lab.nodes());
@@ -135,7 +135,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Starts a node's speaker without waiting. Its previous speaker must have exited. */
-    void startSpeaker(Node node) {
+    public void startSpeaker(Node node) {
         speakers.put(
                 node,
                 lab.startSpeaker(
@@ -149,7 +149,7 @@ final class ProbedCluster implements AutoCloseable {
      * Like {@link #startSpeaker}, and waits for readiness like a rolling update. {@link #awaitMembers} would scrape all
      * speakers, which consumes their CPU quota.
      */
-    void startSpeakerUntilReady(Node node) {
+    public void startSpeakerUntilReady(Node node) {
         startSpeaker(node);
         speaker(node).awaitReady(PATIENCE);
     }
@@ -160,7 +160,7 @@ final class ProbedCluster implements AutoCloseable {
      * @param milliCpu in millicores, at least 10
      * @throws IllegalStateException if the speakers were started without a limit
      */
-    void limitCpu(int milliCpu) {
+    public void limitCpu(int milliCpu) {
         for (Optional<Cgroup> limit : limits.values()) {
             limit.orElseThrow(() -> new IllegalStateException("no quota to change"))
                     .limitCpu(milliCpu);
@@ -168,7 +168,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Waits until every speaker sees all members alive. */
-    void awaitMembers() {
+    public void awaitMembers() {
         awaitMembers(NODES, PATIENCE);
     }
 
@@ -177,7 +177,7 @@ final class ProbedCluster implements AutoCloseable {
      *
      * @throws IllegalStateException on timeout
      */
-    void awaitMembers(int wanted, Duration limit) {
+    public void awaitMembers(int wanted, Duration limit) {
         Await.require(
                 POLL_INTERVAL,
                 limit,
@@ -188,56 +188,56 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Returns the number of members that a speaker sees alive, or 0 if it is unreachable. */
-    static int alive(Program speaker) {
+    public static int alive(Program speaker) {
         return speaker.members("alive");
     }
 
-    Lab lab() {
+    public Lab lab() {
         return lab;
     }
 
-    Program speaker(Node node) {
+    public Program speaker(Node node) {
         return requireNonNull(speakers.get(node), node + " has no speaker");
     }
 
-    List<Program> speakers() {
+    public List<Program> speakers() {
         return List.copyOf(speakers.values());
     }
 
     /** Returns the IPs of the additional Services. */
-    List<String> otherAddresses() {
+    public List<String> otherAddresses() {
         return List.copyOf(others.keySet());
     }
 
     /** Returns the IPs of all Services. */
-    List<String> addresses() {
+    public List<String> addresses() {
         List<String> all = new ArrayList<>(others.keySet());
         all.add(IP);
         return all;
     }
 
     /** Returns the IPs for which this node wins the election. */
-    List<String> addressesOf(Node node) {
+    public List<String> addressesOf(Node node) {
         return addresses().stream().filter(ip -> ownerOf(ip).equals(node)).toList();
     }
 
     /** Returns the node that wins the election for an IP when all nodes are candidates. */
-    Node ownerOf(String ip) {
+    public Node ownerOf(String ip) {
         return order(ip).getFirst();
     }
 
     /** Returns the node that announces the probed Service in a healthy cluster. */
-    Node owner() {
+    public Node owner() {
         return ownerOf(IP);
     }
 
     /** Returns the node that takes over from {@link #owner}. */
-    Node successor() {
+    public Node successor() {
         return successorFor(IP);
     }
 
     /** Returns the second-ranked node for an IP when all nodes are candidates. */
-    Node successorFor(String ip) {
+    public Node successorFor(String ip) {
         return order(ip).get(1);
     }
 
@@ -249,7 +249,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Sets the home node of an IP, without waiting for the move. The node must already be a member. */
-    void setHome(String ip, Node node) {
+    public void setHome(String ip, Node node) {
         if (ip.equals(IP)) {
             ServiceHome.set(lab.kubernetes(), BenchLab.PROBED, SERVICE, node);
         } else {
@@ -258,7 +258,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Moves the probed IP back to {@link #owner} if another node announces it, and waits for the move. */
-    void bringHome() {
+    public void bringHome() {
         MacAddress mac = MacAddress.parse(owner().host().addresses().mac());
         if (!answers().equals(List.of(mac))) {
             setHome(IP, owner());
@@ -275,7 +275,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Starts probing the Service from the client every 5 ms. */
-    UdpProbe probe() {
+    public UdpProbe probe() {
         UdpProbe probe = UdpProbe.start(lab.client(), IP, PORT);
         awaitAnswers(probe, owner());
         return probe;
@@ -286,19 +286,19 @@ final class ProbedCluster implements AutoCloseable {
      *
      * @throws IllegalStateException after a minute
      */
-    void awaitAnswers(UdpProbe probe, Node node) {
+    public void awaitAnswers(UdpProbe probe, Node node) {
         awaitAnswers(probe, List.of(node), CONSECUTIVE_RESPONSES);
     }
 
     /** Like {@link #awaitAnswers(UdpProbe, Node)}, for any other node. Returns the node that responds. */
-    Node awaitAnswersFromOther(UdpProbe probe, Node node) {
+    public Node awaitAnswersFromOther(UdpProbe probe, Node node) {
         List<Node> rest = new ArrayList<>(lab.nodes());
         rest.remove(node);
         return awaitAnswers(probe, rest, CONSECUTIVE_RESPONSES);
     }
 
     /** Returns the node that has served the Service for the last second. The IP may move after a node rejoins. */
-    Node announcer(UdpProbe probe) {
+    public Node announcer(UdpProbe probe) {
         return awaitAnswers(probe, lab.nodes(), STABLE_RESPONSES);
     }
 
@@ -323,7 +323,7 @@ final class ProbedCluster implements AutoCloseable {
      *
      * @param reason such as {@code fenced} (after a pause) or {@code shed} (CPU shortage)
      */
-    int unansweredFor(String reason) {
+    public int unansweredFor(String reason) {
         String series = "metallb_layer2_frames_dropped{reason=\"" + reason + "\"}";
         return (int) speakers.values().stream()
                 .filter(speaker -> speaker.process().isAlive())
@@ -332,7 +332,7 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Counts the log lines of all speakers with this event. */
-    int logged(String event) {
+    public int logged(String event) {
         return (int) speakers.values().stream()
                 .flatMap(speaker -> speaker.log().stream())
                 .filter(line -> line.event().equals(event))

@@ -4,15 +4,15 @@ import java.io.PrintStream;
 import java.util.Locale;
 
 /** Prints progress messages with the elapsed time. */
-final class Progress {
+public final class Progress {
     private final PrintStream out;
     private final long begin = System.nanoTime();
 
-    Progress(PrintStream out) {
+    public Progress(PrintStream out) {
         this.out = out;
     }
 
-    void step(String what) {
+    public void step(String what) {
         out.printf(Locale.ROOT, "%7.1f s  %s%n", (System.nanoTime() - begin) / 1e9, what);
     }
 }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * <p>Each build has its own cluster, and the clusters fail in turn. Background load therefore affects all builds alike,
  * and a restarted speaker has a few seconds to settle while the other clusters are measured.
  */
-final class RepeatedFailovers implements Measurement {
+public final class RepeatedFailovers implements Measurement {
     private static final String THIS_BUILD = "this build";
 
     /** The commits of earlier releases. */

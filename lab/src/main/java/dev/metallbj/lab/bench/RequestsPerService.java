@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * Counts the API requests per Service of one controller and three gossiping speakers, by verb and resource, when a
  * Service is created, when its node fails and when it is deleted.
  */
-final class RequestsPerService implements Measurement {
+public final class RequestsPerService implements Measurement {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Measures the heap that each additional Service retains in each component, in total and by class. */
-final class RetainedHeap implements Measurement {
+public final class RetainedHeap implements Measurement {
     private static final int NODES = 3;
     private static final double CONTROLLER_LIMIT = 1_127;
     private static final double SPEAKER_LIMIT = 1_537;

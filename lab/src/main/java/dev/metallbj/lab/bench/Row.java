@@ -8,12 +8,12 @@ import java.util.List;
  * @param subject the scenario's name
  * @param measures the values in column order
  */
-record Row(String subject, List<Measure> measures) {
-    Row {
+public record Row(String subject, List<Measure> measures) {
+    public Row {
         measures = List.copyOf(measures);
     }
 
-    static Row of(String subject, Measure... measures) {
+    public static Row of(String subject, Measure... measures) {
         return new Row(subject, List.of(measures));
     }
 }

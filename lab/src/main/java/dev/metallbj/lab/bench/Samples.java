@@ -5,20 +5,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The distribution of measured durations. Immutable. */
-final class Samples {
+public final class Samples {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final long[] sorted;
 
     /** Creates the distribution of at least one duration. */
-    Samples(List<Duration> durations) {
+    public Samples(List<Duration> durations) {
         if (durations.isEmpty()) {
             throw new IllegalArgumentException("nothing was measured");
         }
         sorted = durations.stream().mapToLong(Duration::toNanos).sorted().toArray();
     }
 
-    int count() {
+    public int count() {
         return sorted.length;
     }
 
@@ -27,20 +27,20 @@ final class Samples {
      *
      * @param share greater than 0 and at most 1
      */
-    double quantile(double share) {
+    public double quantile(double share) {
         int rank = (int) Math.ceil(share * sorted.length);
         return sorted[Math.max(0, rank - 1)] / NANOS_PER_MILLI;
     }
 
-    double median() {
+    public double median() {
         return quantile(0.5);
     }
 
-    double max() {
+    public double max() {
         return quantile(1);
     }
 
-    double min() {
+    public double min() {
         return sorted[0] / NANOS_PER_MILLI;
     }
 

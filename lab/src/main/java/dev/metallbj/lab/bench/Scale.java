@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * Measures one speaker's API requests and frames in a cluster of 100 nodes and 10,000 Services, when a node fails, when
  * all other speakers restart one by one, and when it restarts itself.
  */
-final class Scale implements Measurement {
+public final class Scale implements Measurement {
     private static final int NODES = 100;
     private static final int MOVING = 100;
     private static final double MIB = 1 << 20;

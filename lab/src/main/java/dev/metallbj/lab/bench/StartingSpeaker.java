@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * Starts a speaker while the other speakers announce all IPs, and later moves its IPs back. Counts the replies and
  * gratuitous frames that it sends for other nodes' IPs, while a client continuously sends ARP requests for all IPs.
  */
-final class StartingSpeaker implements Measurement {
+public final class StartingSpeaker implements Measurement {
     private static final int OTHER_SERVICES = 30;
     private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 

@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * Measures what the status page costs a controller that is limited to 100m and 100Mi: before the page is opened, while
  * a browser polls twice a second, and after the page has been closed for over a minute.
  */
-final class StatusPageCost implements Measurement {
+public final class StatusPageCost implements Measurement {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

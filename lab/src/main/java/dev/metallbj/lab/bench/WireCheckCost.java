@@ -4,7 +4,7 @@ import dev.metallbj.lab.probe.UdpProbe;
 import java.util.function.Consumer;
 
 /** Measures how much ownership probes delay a failover, by alternating between clusters with and without them. */
-final class WireCheckCost implements Measurement {
+public final class WireCheckCost implements Measurement {
     private static final double LIMIT_MILLIS = 50;
     private static final double EPSILON = 0.001;
 
