@@ -49,12 +49,12 @@ public final class Advisories {
                 List<String> rows = rows(new OsvClient(url, timeout), dependencies);
                 text = rows.isEmpty()
                         ? "On " + today + ", no advisories were known for " + subject + ".\n"
-                        : "Advisories known on " + today +  " for " + subject + ":\n\n"
+                        : "Advisories known on " + today + " for " + subject + ":\n\n"
                                 + "| id | package | version | summary | fixed in |\n|---|---|---|---|---|\n"
                                 + String.join("", rows);
             } catch (IOException e) {
-                text = "The lookup failed: on " + today + ", the query for " + subject
-                        + " got no usable response (" + escapeCell(String.valueOf(e.getMessage())) + ").\n";
+                text = "The lookup failed: on " + today + ", the query for " + subject + " got no usable response ("
+                        + escapeCell(String.valueOf(e.getMessage())) + ").\n";
             }
         }
         return "# Advisories\n\n" + text;

@@ -1,12 +1,12 @@
 package dev.metallbj.lab.apiserver;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.BuildScript;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Locates the Kubernetes binaries. {@code lab/apiserver/build.sh} decides where they come from. Thread-safe.

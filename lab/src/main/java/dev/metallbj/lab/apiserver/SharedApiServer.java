@@ -1,6 +1,5 @@
 package dev.metallbj.lab.apiserver;
 
-import java.nio.file.Path;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.process.Processes;
@@ -10,6 +9,7 @@ import dev.metallbj.lab.run.Run;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -37,7 +37,7 @@ final class AbsenceSamples {
         silences.add(arpReport.longestSilence());
         outages.add(udpReport.longestOutage().map(Outage::duration).orElse(Duration.ZERO));
         unanswered += arpReport.unanswered();
-        repliesFromOtherMacs += (int) arpReport.arpReport().stream()
+        repliesFromOtherMacs += (int) arpReport.questions().stream()
                 .flatMap(question -> question.answers().stream())
                 .filter(answer -> !answer.mac().equals(mac))
                 .count();

@@ -38,7 +38,8 @@ public final class AnswerRate implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        List<Integer> counts = effort == Effort.FULL ? List.of(1, BASELINE_IPS, 1_000, 10_000) : List.of(1, BASELINE_IPS, 200);
+        List<Integer> counts =
+                effort == Effort.FULL ? List.of(1, BASELINE_IPS, 1_000, 10_000) : List.of(1, BASELINE_IPS, 200);
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
             Node node = lab.nodes().getFirst();
             lab.startController();

@@ -24,12 +24,13 @@ public final class ArpLatency implements Measurement {
         }
     }
 
-    private static void measure(ArpTimer timer, OneAddress cluster, int requests, Progress progress, Consumer<Row> rows) {
+    private static void measure(
+            ArpTimer timer, OneAddress cluster, int requests, Progress progress, Consumer<Row> rows) {
         progress.step(requests + " requests each to the speaker and the kernel");
         InTurns latencies = InTurns.ask(cluster, requests, ip -> timer.ask(ip, TIMEOUT));
         rows.accept(latencies.row("the speaker", latencies.speaker(), LIMIT_MILLIS, 1));
-        rows.accept(
-                latencies.row("the kernel, for the node's own address", latencies.kernel(), Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(latencies.row(
+                "the kernel, for the node's own address", latencies.kernel(), Measure.NO_LIMIT, Measure.NO_LIMIT));
         rows.accept(latencies.ratio("speaker / kernel, times", Measure.NO_LIMIT, Measure.NO_LIMIT));
     }
 }

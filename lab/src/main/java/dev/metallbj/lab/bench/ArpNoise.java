@@ -97,8 +97,7 @@ public final class ArpNoise implements Measurement {
     private static Row row(String subject, List<Cost> costs, double limit) {
         return Row.of(
                 subject,
-                Measure.of("CPU, median", median(costs, Cost::aboveIdle), "ms")
-                        .below(limit + EPSILON),
+                Measure.of("CPU, median", median(costs, Cost::aboveIdle), "ms").below(limit + EPSILON),
                 Measure.of("with its CPU at rest", median(costs, Cost::used), "ms"),
                 Measure.of("rounds", costs.size(), ""));
     }

@@ -1,12 +1,12 @@
 package dev.metallbj.lab.bench;
 
-import dev.metallbj.lab.apiserver.RequestCounts;
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.apiserver.RequestCounts;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip

@@ -138,7 +138,8 @@ public final class Bench {
 
     private static long seconds(List<Figure> benchmarks) {
         return benchmarks.stream()
-                .mapToLong(benchmark -> benchmark.quickTime().orElse(Duration.ZERO).toSeconds())
+                .mapToLong(
+                        benchmark -> benchmark.quickTime().orElse(Duration.ZERO).toSeconds())
                 .sum();
     }
 
@@ -164,7 +165,8 @@ public final class Bench {
 
     private String estimate(Figure benchmark) {
         return options.effort() == Effort.QUICK
-                ? benchmark.quickTime()
+                ? benchmark
+                        .quickTime()
                         .map(time -> ", about " + time.toSeconds() + " s")
                         .orElse("")
                 : "";

@@ -80,8 +80,8 @@ public final class BgpManyRoutes {
         frr.start(_ -> text.toString());
         List<Measure> measures = measureUntilAllRoutes(begin, frr.daemons());
         String prefix = ips.getFirst() + "/32";
-        measures.add(
-                measureNewRoute(prefix, () -> frr.configure("no network " + prefix), () -> frr.configure("network " + prefix)));
+        measures.add(measureNewRoute(
+                prefix, () -> frr.configure("no network " + prefix), () -> frr.configure("network " + prefix)));
         frr.configure("bgp shutdown");
         awaitCount(0);
         frr.kill();

@@ -38,7 +38,8 @@ public final class FailoverLoaded implements Measurement {
             progress.step("waiting for the gratuitous ARP rounds to finish");
             Await.pause(SETTLE_TIME);
             try (ArpStorm storm = storm(cluster)) {
-                rows.accept(measureWithoutFailure(cluster, probe, storm, Duration.ofMinutes(effort.of(30, 2)), progress));
+                rows.accept(
+                        measureWithoutFailure(cluster, probe, storm, Duration.ofMinutes(effort.of(30, 2)), progress));
                 rows.accept(pull(cluster, probe, effort.of(20, 5), progress));
             }
         }
@@ -56,7 +57,8 @@ public final class FailoverLoaded implements Measurement {
     }
 
     /** Runs the storm without any failure, so no IP may move. */
-    private static Row measureWithoutFailure(ProbedCluster cluster, UdpProbe probe, ArpStorm storm, Duration time, Progress progress) {
+    private static Row measureWithoutFailure(
+            ProbedCluster cluster, UdpProbe probe, ArpStorm storm, Duration time, Progress progress) {
         progress.step("storm for " + time.toMinutes() + " minutes");
         int failovers = cluster.logged("failover");
         int moves = cluster.logged("leaderChanged");

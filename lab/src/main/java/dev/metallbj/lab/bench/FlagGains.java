@@ -1,8 +1,8 @@
 package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +78,8 @@ public final class FlagGains implements Measurement {
 
     /** Reads from the startup log whether the JVM accepted the AOT cache. */
     private static boolean usesCache(Program component) {
-        return component.awaitLog(line -> line.event().equals("jvm"), TIMEOUT)
+        return component
+                .awaitLog(line -> line.event().equals("jvm"), TIMEOUT)
                 .json()
                 .path("aotCache")
                 .asBoolean();

@@ -34,8 +34,8 @@ public final class GossipCut implements Measurement {
             int runs = effort.of(20, 2);
             for (int i = 0; i < runs; i++) {
                 run(cluster, udp, cut, totals);
-                progress.step("run " + (i + 1) + " of " + runs + ": duplicate replies " + totals.doubled + ", lost probes "
-                        + totals.lost);
+                progress.step("run " + (i + 1) + " of " + runs + ": duplicate replies " + totals.doubled
+                        + ", lost probes " + totals.lost);
             }
             rows.accept(new Row("one address, " + cut.toSeconds() + " s each", totals.measures()));
         }

@@ -52,9 +52,11 @@ record InTurns(int requests, Samples speaker, Samples kernel) {
         Map<IpAddress, byte[]> frames =
                 Map.of(one.ip(), requester.question(one.ip()), one.nodeIp(), requester.question(one.nodeIp()));
         InTurns latencies = ask(one, requests, ip -> requester.ask(frames.getOrDefault(ip, new byte[0]), ip));
-        rows.accept(latencies.row("a program asks: the speaker", latencies.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(
+                latencies.row("a program asks: the speaker", latencies.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
         rows.accept(latencies.row("a program asks: the kernel", latencies.kernel, Measure.NO_LIMIT, Measure.NO_LIMIT));
-        rows.accept(latencies.ratio("a program asks: speaker / kernel, times", MEDIAN_LIMIT + EPSILON, P99_LIMIT + EPSILON));
+        rows.accept(latencies.ratio(
+                "a program asks: speaker / kernel, times", MEDIAN_LIMIT + EPSILON, P99_LIMIT + EPSILON));
     }
 
     /**

@@ -43,7 +43,8 @@ final class JsonReport {
             add(benchmark, result);
             benchmark.put("begin", begin.toString());
             benchmark.put("effort", effort.name());
-            benchmark.putObject("machine")
+            benchmark
+                    .putObject("machine")
                     .put("cores", machine.cores())
                     .put("memoryMiB", machine.memoryMiB())
                     .put("kernel", machine.kernel())

@@ -34,10 +34,11 @@ final class PerformancePage {
         return TABLE_MARKER.matcher(page).replaceAll(place -> {
             PublishedFigure benchmark = byName.get(place.group(2));
             if (benchmark == null) {
-                throw new IllegalArgumentException(
-                        "the page refers to the unknown benchmark \"" + place.group(2) + "\"; valid names: " + byName.keySet());
+                throw new IllegalArgumentException("the page refers to the unknown benchmark \"" + place.group(2)
+                        + "\"; valid names: " + byName.keySet());
             }
-            return Matcher.quoteReplacement(place.group(1) + table(benchmark, columns(place.group(3))) + place.group(4));
+            return Matcher.quoteReplacement(
+                    place.group(1) + table(benchmark, columns(place.group(3))) + place.group(4));
         });
     }
 
@@ -70,8 +71,8 @@ final class PerformancePage {
                 .collect(Collectors.toSet());
         for (String column : columns) {
             if (!measured.contains(column)) {
-                throw new IllegalArgumentException("the page refers to the unknown column \"" + column + "\" of the benchmark \""
-                        + benchmark.name() + "\"; valid names: " + measured);
+                throw new IllegalArgumentException("the page refers to the unknown column \"" + column
+                        + "\" of the benchmark \"" + benchmark.name() + "\"; valid names: " + measured);
             }
         }
         return benchmark.rows().stream()

@@ -25,7 +25,8 @@ public final class PlannedMoves implements Measurement {
         try (ProbedCluster cluster = ProbedCluster.start(ProbedCluster.Settings.NOTHING_ELSE, progress)) {
             Session session = new Session(cluster, effort.of(10, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("exclude label", () -> owner.label(EXCLUDE_LABEL, "true"), () -> owner.unlabel(EXCLUDE_LABEL));
+            session.moves(
+                    "exclude label", () -> owner.label(EXCLUDE_LABEL, "true"), () -> owner.unlabel(EXCLUDE_LABEL));
             session.moves("cordon", () -> owner.setUnschedulable(true), () -> owner.setUnschedulable(false));
             session.moves("SIGTERM", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
             setTrafficPolicy(cluster, "Local");
@@ -46,7 +47,10 @@ public final class PlannedMoves implements Measurement {
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
             Session session = new Session(cluster, effort.of(6, 3), progress, rows);
             Node owner = cluster.owner();
-            session.moves("exclude label, 100m", () -> owner.label(EXCLUDE_LABEL, "true"), () -> owner.unlabel(EXCLUDE_LABEL));
+            session.moves(
+                    "exclude label, 100m",
+                    () -> owner.label(EXCLUDE_LABEL, "true"),
+                    () -> owner.unlabel(EXCLUDE_LABEL));
             session.moves(
                     "SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
         }

@@ -1,8 +1,8 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +59,8 @@ final class ProgramFootprint {
         await("has not settled", settled);
         double settledAfter = seconds();
         double cpu = cpuSeconds();
-        first.apply(begin).ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS_PER_SECOND, "s")));
+        first.apply(begin)
+                .ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS_PER_SECOND, "s")));
         measures.add(Measure.of("settled", settledAfter, "s"));
         measures.add(Measure.of("CPU time", cpu, "s"));
         Await.pause(periods.before);

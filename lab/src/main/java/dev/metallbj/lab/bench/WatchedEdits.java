@@ -99,7 +99,10 @@ final class WatchedEdits implements AutoCloseable {
 
     private void await(BooleanSupplier condition) {
         Await.require(
-                POLL_INTERVAL, TIMEOUT, condition, () -> watch.count() + " Services have an address; " + server.requests());
+                POLL_INTERVAL,
+                TIMEOUT,
+                condition,
+                () -> watch.count() + " Services have an address; " + server.requests());
     }
 
     private void awaitQuiet() {

@@ -97,7 +97,8 @@ public final class Browser implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the browser did not start; its output ends with:\n" + process.logTail(10), e);
+            throw new IllegalStateException(
+                    "the browser did not start; its output ends with:\n" + process.logTail(10), e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the relay to the browser", e);
         }
@@ -144,8 +145,9 @@ public final class Browser implements AutoCloseable {
     public void await(String expression, Duration limit) {
         String guarded = "(() => { try { return " + expression + " } catch { return false } })()";
         if (!Await.until(limit, () -> evaluate(guarded).asBoolean())) {
-            throw new IllegalStateException("still false after " + limit.toMillis() + " ms: " + expression
-                    + "; the page shows:\n" + evaluate("document.body.innerText").asText());
+            throw new IllegalStateException(
+                    "still false after " + limit.toMillis() + " ms: " + expression + "; the page shows:\n"
+                            + evaluate("document.body.innerText").asText());
         }
     }
 

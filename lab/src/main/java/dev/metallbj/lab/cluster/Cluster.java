@@ -27,9 +27,6 @@ import java.util.function.Consumer;
  * and on Ctrl-C. After a {@code kill -9}, the next lab run removes it. Thread-safe, unless a part documents otherwise.
  */
 public final class Cluster implements AutoCloseable {
-    /** The image of a sample application that responds with its node's name over HTTP on port 8080. */
-    public static final String ECHO_IMAGE = "localhost/metallb-java-lab/echo:1";
-
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

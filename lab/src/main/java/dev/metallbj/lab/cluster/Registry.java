@@ -80,7 +80,8 @@ public final class Registry {
             if (!Await.until(
                             TIMEOUT, () -> !child.isAlive() || child.logTail(20).contains("listening on"))
                     || !child.isAlive()) {
-                throw new IllegalStateException("the registry did not start; the end of its log:\n" + child.logTail(10));
+                throw new IllegalStateException(
+                        "the registry did not start; the end of its log:\n" + child.logTail(10));
             }
             Relay relay = Relay.start(segment.namespace(), new InetSocketAddress(AddressPlan.CONTROL_PLANE.v4(), PORT));
             processes.run().onClose(relay);

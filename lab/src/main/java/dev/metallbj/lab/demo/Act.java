@@ -15,5 +15,5 @@ sealed interface Act permits ActOne, ActTwo, ActThree, ActFour, BgpAct {
      *
      * @throws StepFailed if a step fails, after the failure has been printed
      */
-    void play(Stage stage);
+    void play(Stage demo);
 }

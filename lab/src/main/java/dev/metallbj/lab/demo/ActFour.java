@@ -17,10 +17,10 @@ import java.util.Set;
 final class ActFour implements Act {
     private static final Duration BLOCKED_TIME = Duration.ofSeconds(6);
 
-    private final Story story;
+    private final Story runner;
 
-    ActFour(Story story) {
-        this.story = story;
+    ActFour(Story runner) {
+        this.runner = runner;
     }
 
     @Override
@@ -34,24 +34,24 @@ final class ActFour implements Act {
     }
 
     @Override
-    public void play(Stage stage) {
-        try (User user = DnsServer.start(story, stage)) {
-            cutGossip(stage, user);
-            unplugNode(stage, user);
-            claim(stage, user);
+    public void play(Stage demo) {
+        try (User probe = DnsServer.start(runner, demo)) {
+            cutGossip(demo, probe);
+            unplugNode(demo, probe);
+            claim(demo, probe);
         }
     }
 
-    private void cutGossip(Stage stage, User user) {
-        Node home = user.home();
-        story.step("Block gossip to and from " + home.name() + " with a firewall rule", () -> {
-            story.say("nft: dropping UDP and TCP port " + GossipSetup.PORT + " between " + home.name()
+    private void cutGossip(Stage demo, User probe) {
+        Node home = probe.home();
+        runner.step("Block gossip to and from " + home.name() + " with a firewall rule", () -> {
+            runner.say("nft: dropping UDP and TCP port " + GossipSetup.PORT + " between " + home.name()
                     + " and the other nodes");
             long begin = System.nanoTime();
-            stage.lab().segment().blockBetweenNodes(home.host(), GossipSetup.PORT);
-            stage.showEvent(user.namespace(), user.target().name(), "SplitBrainAvoided");
+            demo.lab().segment().blockBetweenNodes(home.host(), GossipSetup.PORT);
+            demo.showEvent(probe.namespace(), probe.target().name(), "SplitBrainAvoided");
             Await.pause(BLOCKED_TIME);
-            User.Seen seen = user.since(begin);
+            User.Seen seen = probe.since(begin);
             AnswerReport arpReport = seen.questions();
             Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
             Check.equal("the set of MACs that reply to ARP", Set.of(mac(home)), arpReport.answerers());
@@ -61,31 +61,31 @@ final class ActFour implements Act {
         });
     }
 
-    private void unplugNode(Stage stage, User user) {
-        Node home = user.home();
-        Segment segment = stage.lab().segment();
-        story.step("Also unplug " + home.name() + " from the network", () -> {
+    private void unplugNode(Stage demo, User probe) {
+        Node home = probe.home();
+        Segment segment = demo.lab().segment();
+        runner.step("Also unplug " + home.name() + " from the network", () -> {
             home.host().unplug();
-            Node other = user.awaitAnswersFromOther(stage, home);
+            Node other = probe.awaitAnswersFromOther(demo, home);
             segment.heal();
             home.host().plugIn();
-            stage.showHome(user.namespace(), user.target().name(), home);
-            user.bringHome(stage);
+            demo.showHome(probe.namespace(), probe.target().name(), home);
+            probe.bringHome(demo);
             return other.name() + " took over; after reconnecting, " + home.name() + " got the IP back on request";
         });
     }
 
-    private void claim(Stage stage, User user) {
-        story.step("Another host on the segment claims " + user.target().ip(), () -> {
-            Client otherHost = stage.lab().addClient("other-host", 1);
-            story.say("sending a gratuitous ARP reply from " + otherHost.mac());
+    private void claim(Stage demo, User probe) {
+        runner.step("Another host on the segment claims " + probe.target().ip(), () -> {
+            Client otherHost = demo.lab().addClient("other-host", 1);
+            runner.say("sending a gratuitous ARP reply from " + otherHost.mac());
             otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(
-                    otherHost.mac(), IpAddress.parse(user.target().ip()), mac(user.home())));
-            String note = stage.showEvent(user.namespace(), user.target().name(), "AddressConflict")
+                    otherHost.mac(), IpAddress.parse(probe.target().ip()), mac(probe.home())));
+            String note = demo.showEvent(probe.namespace(), probe.target().name(), "AddressConflict")
                     .getNote();
             Check.that(note.contains(otherHost.mac().toString()), "an Event that contains " + otherHost.mac(), note);
-            user.awaitAnswersFrom(user.home());
-            return user.target().ip() + " stays on " + user.home().name()
+            probe.awaitAnswersFrom(probe.home());
+            return probe.target().ip() + " stays on " + probe.home().name()
                     + ", and the Event reports the other host's MAC";
         });
     }

@@ -23,10 +23,10 @@ final class ActOne implements Act {
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CONFIGURATION_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Story story;
+    private final Story runner;
 
-    ActOne(Story story) {
-        this.story = story;
+    ActOne(Story runner) {
+        this.runner = runner;
     }
 
     @Override
@@ -40,65 +40,65 @@ final class ActOne implements Act {
     }
 
     @Override
-    public void play(Stage stage) {
-        try (Wire wire = stage.lab().client().capture("arp")) {
-            start(stage);
-            List<Visit.Target> services = checkAddresses(stage);
-            List<Visit> visits = checkReachable(stage, services);
-            checkMetrics(stage, visits.getFirst());
-            new GratuitousBurst(story).check(wire, visits.getFirst());
-            checkFullAdvertisement(stage, services);
+    public void play(Stage demo) {
+        try (Wire wire = demo.lab().client().capture("arp")) {
+            start(demo);
+            List<Visit.Target> services = checkAddresses(demo);
+            List<Visit> visits = checkReachable(demo, services);
+            checkMetrics(demo, visits.getFirst());
+            new GratuitousBurst(runner).check(wire, visits.getFirst());
+            checkFullAdvertisement(demo, services);
         }
-        new PlannedMove(story, stage).play(APP_NAMESPACE, web(stage));
+        new PlannedMove(runner, demo).play(APP_NAMESPACE, web(demo));
     }
 
     /** Waits until the web Service has an IP, and returns it. */
-    Visit.Target web(Stage stage) {
-        return stage.awaitAddress(APP_NAMESPACE, WEB);
+    Visit.Target web(Stage demo) {
+        return demo.awaitAddress(APP_NAMESPACE, WEB);
     }
 
-    private void start(Stage stage) {
-        story.step("Start the controller and speakers as processes, and apply the home-cluster manifests", () -> {
-            stage.startPrograms();
-            stage.awaitReady();
-            stage.apply("home-cluster/ipaddresspool.yaml", OPERATOR);
-            stage.apply("home-cluster/l2advertisement-minimal.yaml", OPERATOR);
-            stage.apply("home-cluster/services.yaml", APP_NAMESPACE);
-            Lab lab = stage.lab();
-            stage.setEndpoints(APP_NAMESPACE, WEB, lab.node("node-a"), lab.node("node-b"));
-            stage.setEndpoints(APP_NAMESPACE, DATABASE, lab.node("node-c"));
+    private void start(Stage demo) {
+        runner.step("Start the controller and speakers as processes, and apply the home-cluster manifests", () -> {
+            demo.startPrograms();
+            demo.awaitReady();
+            demo.apply("home-cluster/ipaddresspool.yaml", OPERATOR);
+            demo.apply("home-cluster/l2advertisement-minimal.yaml", OPERATOR);
+            demo.apply("home-cluster/services.yaml", APP_NAMESPACE);
+            Lab lab = demo.lab();
+            demo.setEndpoints(APP_NAMESPACE, WEB, lab.node("node-a"), lab.node("node-b"));
+            demo.setEndpoints(APP_NAMESPACE, DATABASE, lab.node("node-c"));
             return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
 
-    private List<Visit.Target> checkAddresses(Stage stage) {
-        return story.step(
+    private List<Visit.Target> checkAddresses(Stage demo) {
+        return runner.step(
                 "Both Services get an IP from the pool",
-                () -> List.of(web(stage), stage.awaitAddress(APP_NAMESPACE, DATABASE)),
+                () -> List.of(web(demo), demo.awaitAddress(APP_NAMESPACE, DATABASE)),
                 services -> services.stream()
                         .map(service -> service.name() + " has " + service.ip())
                         .collect(Collectors.joining(", ")));
     }
 
-    private List<Visit> checkReachable(Stage stage, List<Visit.Target> services) {
-        return story.step(
+    private List<Visit> checkReachable(Stage demo, List<Visit.Target> services) {
+        return runner.step(
                 "The client resolves each IP with ARP and connects to it",
                 () -> {
-                    List<Visit> visits = stage.visit(services);
-                    visits.forEach(visit -> expectLogged(stage, visit));
+                    List<Visit> visits = demo.visit(services);
+                    visits.forEach(visit -> expectLogged(demo, visit));
                     return visits;
                 },
                 visits -> "one node per IP replies to ARP and serves TCP; the neighbor table and logs agree");
     }
 
     /** Checks that exactly the speaker that replies has logged {@code serviceAnnounced}, which users search for. */
-    private static void expectLogged(Stage stage, Visit visit) {
+    private static void expectLogged(Stage demo, Visit visit) {
         String ip = visit.target().ip();
         Check.await(
                 LOG_TIMEOUT,
                 "a serviceAnnounced log entry for " + ip + " only on " + visit.node(),
-                () -> stage.lab().nodes().stream()
-                        .filter(node -> hasLogged(stage.speaker(node), ip))
+                () -> demo.lab().nodes().stream()
+                        .filter(node -> hasLogged(demo.speaker(node), ip))
                         .toList(),
                 List.of(visit.node())::equals);
     }
@@ -109,14 +109,14 @@ final class ActOne implements Act {
                         && line.field("ip").equals(ip));
     }
 
-    private void checkMetrics(Stage stage, Visit web) {
-        story.step("Scrape the Prometheus metrics on port " + Program.METRICS_PORT, () -> {
-            Metrics controller = stage.showMetrics(
-                    stage.controller(),
+    private void checkMetrics(Stage demo, Visit web) {
+        runner.step("Scrape the Prometheus metrics on port " + Program.METRICS_PORT, () -> {
+            Metrics controller = demo.showMetrics(
+                    demo.controller(),
                     List.of("metallb_allocator_addresses_total", "metallb_allocator_addresses_in_use_total"),
                     POOL);
-            Metrics speaker = stage.showMetrics(
-                    stage.speaker(web.node()),
+            Metrics speaker = demo.showMetrics(
+                    demo.speaker(web.node()),
                     List.of("metallb_speaker_announced", "metallb_layer2_"),
                     '"' + web.target().ip() + '"');
             String pool = "{pool=\"" + POOL + "\"}";
@@ -133,26 +133,26 @@ final class ActOne implements Act {
         Check.equal(series, OptionalDouble.of(value), metrics.value(series));
     }
 
-    private void checkFullAdvertisement(Stage stage, List<Visit.Target> services) {
-        story.step("Replace the minimal L2Advertisement with one that selects nodes and interfaces", () -> {
-            List<Double> before = updates(stage);
-            stage.apply("home-cluster/l2advertisement-full.yaml", OPERATOR);
+    private void checkFullAdvertisement(Stage demo, List<Visit.Target> services) {
+        runner.step("Replace the minimal L2Advertisement with one that selects nodes and interfaces", () -> {
+            List<Double> before = updates(demo);
+            demo.apply("home-cluster/l2advertisement-full.yaml", OPERATOR);
             Check.await(
                     CONFIGURATION_TIMEOUT,
                     "every speaker receives the update",
-                    () -> updates(stage),
+                    () -> updates(demo),
                     now -> allHigher(now, before));
-            stage.visit(services);
-            for (Node node : stage.lab().nodes()) {
-                expect(stage.speaker(node).metrics(), "metallb_k8s_client_config_stale_bool", 0);
+            demo.visit(services);
+            for (Node node : demo.lab().nodes()) {
+                expect(demo.speaker(node).metrics(), "metallb_k8s_client_config_stale_bool", 0);
             }
             return "every speaker applied it, and both Services are still reachable";
         });
     }
 
-    private static List<Double> updates(Stage stage) {
-        return stage.lab().nodes().stream()
-                .map(node -> stage.speaker(node)
+    private static List<Double> updates(Stage demo) {
+        return demo.lab().nodes().stream()
+                .map(node -> demo.speaker(node)
                         .metrics()
                         .value("metallb_k8s_client_updates_total")
                         .orElse(0))

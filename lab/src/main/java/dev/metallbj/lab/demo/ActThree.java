@@ -4,10 +4,10 @@ import dev.metallbj.lab.Lab;
 
 /** Shows node failures and node maintenance while a client continuously uses a Service. */
 final class ActThree implements Act {
-    private final Story story;
+    private final Story runner;
 
-    ActThree(Story story) {
-        this.story = story;
+    ActThree(Story runner) {
+        this.runner = runner;
     }
 
     @Override
@@ -21,11 +21,11 @@ final class ActThree implements Act {
     }
 
     @Override
-    public void play(Stage stage) {
-        try (User user = DnsServer.start(story, stage)) {
-            new MeasuredFailover(story, stage, user).play();
-            new PulledCable(story, stage, user).play();
-            OutOfService outOfService = new OutOfService(story, stage, user);
+    public void play(Stage demo) {
+        try (User probe = DnsServer.start(runner, demo)) {
+            new MeasuredFailover(runner, demo, probe).play();
+            new PulledCable(runner, demo, probe).play();
+            OutOfService outOfService = new OutOfService(runner, demo, probe);
             outOfService.replaceSpeaker();
             outOfService.drain();
         }

@@ -23,10 +23,10 @@ final class ActTwo implements Act {
     private static final String OTHER_IP = "203.0.113.77";
     private static final String INTERFACE = "ens3";
 
-    private final Story story;
+    private final Story runner;
 
-    ActTwo(Story story) {
-        this.story = story;
+    ActTwo(Story runner) {
+        this.runner = runner;
     }
 
     @Override
@@ -40,32 +40,32 @@ final class ActTwo implements Act {
     }
 
     @Override
-    public void play(Stage stage) {
-        String before = createOtherService(stage);
-        try (Wire wire = Wire.onBridge(stage.lab().segment(), "arp")) {
-            start(stage);
-            Visit.Target gateway = checkAddress(stage);
-            checkAnnouncement(stage, gateway, wire);
+    public void play(Stage demo) {
+        String before = createOtherService(demo);
+        try (Wire wire = Wire.onBridge(demo.lab().segment(), "arp")) {
+            start(demo);
+            Visit.Target gateway = checkAddress(demo);
+            checkAnnouncement(demo, gateway, wire);
         }
-        checkOtherServiceIsUnchanged(stage, before);
+        checkOtherServiceIsUnchanged(demo, before);
     }
 
     /** Creates another controller's Service, with status and endpoints, before the components start. */
-    private String createOtherService(Stage stage) {
-        return story.step(
+    private String createOtherService(Stage demo) {
+        return runner.step(
                 "Create a Service without a class, to which another controller has assigned " + OTHER_IP,
                 () -> {
-                    stage.lab().apiServer().manifests().createNamespace(APP_NAMESPACE);
-                    stage.apply("envoy-gateway/service-other-controller.yaml", APP_NAMESPACE);
-                    writeOtherStatus(stage);
-                    stage.setEndpoints(APP_NAMESPACE, OTHER, stage.lab().node("node-a"));
-                    return otherServiceJson(stage);
+                    demo.lab().apiServer().manifests().createNamespace(APP_NAMESPACE);
+                    demo.apply("envoy-gateway/service-other-controller.yaml", APP_NAMESPACE);
+                    writeOtherStatus(demo);
+                    demo.setEndpoints(APP_NAMESPACE, OTHER, demo.lab().node("node-a"));
+                    return otherServiceJson(demo);
                 },
-                json -> "resourceVersion " + resourceVersion(stage) + ", " + json.length() + " bytes of JSON");
+                json -> "resourceVersion " + resourceVersion(demo) + ", " + json.length() + " bytes of JSON");
     }
 
-    private static void writeOtherStatus(Stage stage) {
-        stage.lab()
+    private static void writeOtherStatus(Stage demo) {
+        demo.lab()
                 .kubernetes()
                 .services()
                 .inNamespace(APP_NAMESPACE)
@@ -81,12 +81,12 @@ final class ActTwo implements Act {
                         .build());
     }
 
-    private static String otherServiceJson(Stage stage) {
-        return stage.lab().kubernetes().raw("/api/v1/namespaces/" + APP_NAMESPACE + "/services/" + OTHER);
+    private static String otherServiceJson(Stage demo) {
+        return demo.lab().kubernetes().raw("/api/v1/namespaces/" + APP_NAMESPACE + "/services/" + OTHER);
     }
 
-    private static String resourceVersion(Stage stage) {
-        return stage.lab()
+    private static String resourceVersion(Stage demo) {
+        return demo.lab()
                 .kubernetes()
                 .services()
                 .inNamespace(APP_NAMESPACE)
@@ -96,23 +96,23 @@ final class ActTwo implements Act {
                 .getResourceVersion();
     }
 
-    private void start(Stage stage) {
-        story.step("Start the components with --lb-class=metallb, and apply the envoy-gateway manifests", () -> {
-            stage.startPrograms("--lb-class=metallb");
-            stage.awaitReady();
-            stage.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR_NAMESPACE);
-            stage.apply("envoy-gateway/l2advertisement.yaml", OPERATOR_NAMESPACE);
-            stage.apply("envoy-gateway/service.yaml", APP_NAMESPACE);
-            stage.setEndpoints(APP_NAMESPACE, GATEWAY, stage.lab().node("node-b"));
+    private void start(Stage demo) {
+        runner.step("Start the components with --lb-class=metallb, and apply the envoy-gateway manifests", () -> {
+            demo.startPrograms("--lb-class=metallb");
+            demo.awaitReady();
+            demo.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR_NAMESPACE);
+            demo.apply("envoy-gateway/l2advertisement.yaml", OPERATOR_NAMESPACE);
+            demo.apply("envoy-gateway/service.yaml", APP_NAMESPACE);
+            demo.setEndpoints(APP_NAMESPACE, GATEWAY, demo.lab().node("node-b"));
             return "the controller and all speakers are ready on port " + Program.HEALTH_PORT;
         });
     }
 
-    private Visit.Target checkAddress(Stage stage) {
-        return story.step(
+    private Visit.Target checkAddress(Stage demo) {
+        return runner.step(
                 "The gateway gets the IP that it requests",
                 () -> {
-                    Visit.Target gateway = stage.awaitAddress(APP_NAMESPACE, GATEWAY);
+                    Visit.Target gateway = demo.awaitAddress(APP_NAMESPACE, GATEWAY);
                     Check.equal("the IP of " + GATEWAY, GATEWAY_IP, gateway.ip());
                     return gateway;
                 },
@@ -120,9 +120,9 @@ final class ActTwo implements Act {
     }
 
     /** Each node has two interfaces on the segment, so a reply on the wrong one would show up as a duplicate. */
-    private void checkAnnouncement(Stage stage, Visit.Target gateway, Wire wire) {
-        story.step("The gateway is reachable and is announced only on " + INTERFACE + ", not on ens4", () -> {
-            Visit visit = stage.visit(List.of(gateway)).getFirst();
+    private void checkAnnouncement(Stage demo, Visit.Target gateway, Wire wire) {
+        runner.step("The gateway is reachable and is announced only on " + INTERFACE + ", not on ens4", () -> {
+            Visit visit = demo.visit(List.of(gateway)).getFirst();
             Check.equal("the interface that replies", INTERFACE, visit.port().interfaceName());
             Set<String> sources = wire.frames(GratuitousArp.about(gateway.ip())).stream()
                     .map(Frame::source)
@@ -133,11 +133,11 @@ final class ActTwo implements Act {
         });
     }
 
-    private void checkOtherServiceIsUnchanged(Stage stage, String before) {
-        story.step("The other controller's Service is unchanged", () -> {
-            stage.visitor().expectSilence(OTHER_IP);
-            Check.equal("the JSON of " + OTHER, before, otherServiceJson(stage));
-            return "identical JSON, resourceVersion " + resourceVersion(stage) + "; no ARP reply for " + OTHER_IP;
+    private void checkOtherServiceIsUnchanged(Stage demo, String before) {
+        runner.step("The other controller's Service is unchanged", () -> {
+            demo.visitor().expectSilence(OTHER_IP);
+            Check.equal("the JSON of " + OTHER, before, otherServiceJson(demo));
+            return "identical JSON, resourceVersion " + resourceVersion(demo) + "; no ARP reply for " + OTHER_IP;
         });
     }
 }

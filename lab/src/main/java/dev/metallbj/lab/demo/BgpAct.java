@@ -15,10 +15,10 @@ import java.util.Set;
 final class BgpAct implements Act {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Story story;
+    private final Story runner;
 
-    BgpAct(Story story) {
-        this.story = story;
+    BgpAct(Story runner) {
+        this.runner = runner;
     }
 
     @Override
@@ -32,36 +32,36 @@ final class BgpAct implements Act {
     }
 
     @Override
-    public void play(Stage stage) {
-        Lab lab = stage.lab();
+    public void play(Stage demo) {
+        Lab lab = demo.lab();
         BgpManifests objects = new BgpManifests(lab);
         Frr router = new Frr(lab, lab.segment().addClient("router", 10));
         RoutedClient client = new RoutedClient(lab, router, 1);
-        story.step("Start an FRR router (lab/routers/frr.conf) and a client behind it, and create a Service", () -> {
+        runner.step("Start an FRR router (lab/routers/frr.conf) and a client behind it, and create a Service", () -> {
             router.start();
-            stage.startPrograms();
+            demo.startPrograms();
             objects.dns("Cluster");
-            stage.awaitReady();
+            demo.awaitReady();
             return IP + " is assigned, and the router has no route to it yet";
         });
-        story.step("Create a BGPPeer with a typo in peerASN", () -> {
+        runner.step("Create a BGPPeer with a typo in peerASN", () -> {
             objects.apply(
                     "BGPPeer", router.toString(), "myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
-            story.say(stage.speaker(lab.node("node-a"))
+            runner.say(demo.speaker(lab.node("node-a"))
                     .awaitLog(line -> line.event().equals("sessionRefused"), TIMEOUT)
                     .message());
             return "the speaker reports the error and a suggested fix";
         });
-        story.step("Correct the BGPPeer and enable BFD (3 x 100 ms)", () -> {
+        runner.step("Correct the BGPPeer and enable BFD (3 x 100 ms)", () -> {
             objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
             objects.peer(router, "bfdProfile: fast");
             awaitNodes(client, 3);
             Check.await(TIMEOUT, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
-            story.say("on the router: ip route show " + IP);
-            story.say(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
+            runner.say("on the router: ip route show " + IP);
+            runner.say(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
             return "client flows per node: " + client.during(IP, PORT, () -> {}).flowsByNode();
         });
-        story.step("kubectl cordon node-a: the router prefers routes through the other nodes", () -> {
+        runner.step("kubectl cordon node-a: the router prefers routes through the other nodes", () -> {
             RoutedClient.Seen seen = client.during(IP, PORT, () -> {
                 lab.node("node-a").setUnschedulable(true);
                 awaitNodes(client, 2);
@@ -69,7 +69,7 @@ final class BgpAct implements Act {
             Check.equal("the number of lost datagrams", 0, seen.lost());
             return "0 of " + seen.sent() + " datagrams lost; flows per node: " + seen.flowsByNode();
         });
-        story.step("Unplug node-b from the network", () -> {
+        runner.step("Unplug node-b from the network", () -> {
             RoutedClient.Seen seen = client.during(IP, PORT, () -> {
                 lab.node("node-b").host().unplug();
                 Await.pause(Duration.ofSeconds(2));
@@ -85,7 +85,6 @@ final class BgpAct implements Act {
     }
 
     private static void awaitNodes(RoutedClient client, int count) {
-        Check.await(
-                TIMEOUT, count + " responding nodes", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
+        Check.await(TIMEOUT, count + " responding nodes", () -> client.nodes(IP, PORT), nodes -> nodes.size() == count);
     }
 }

@@ -18,12 +18,12 @@ public final class Demo {
     private static final String BGP = "--bgp";
 
     private final Screen screen;
-    private final Story story;
+    private final Story runner;
     private final boolean keep;
 
     private Demo(Screen screen, boolean keep) {
         this.screen = screen;
-        this.story = new Story(screen);
+        this.runner = new Story(screen);
         this.keep = keep;
     }
 
@@ -72,7 +72,7 @@ public final class Demo {
     private int play(boolean bgp) {
         try (var _ = Interruption.silences(screen)) {
             if (bgp) {
-                play(new BgpAct(story));
+                play(new BgpAct(runner));
             } else {
                 playAllActs();
             }
@@ -84,45 +84,45 @@ public final class Demo {
     }
 
     private void playAllActs() {
-        story.remark(
+        runner.remark(
                 "metallb-java demo: a real API server and a virtual Ethernet network with documentation IP ranges.");
-        ActOne home = new ActOne(story);
-        try (Stage stage = open(home)) {
-            play(home, stage);
+        ActOne home = new ActOne(runner);
+        try (Stage demo = open(home)) {
+            play(home, demo);
             if (!keep) {
-                stage.end();
+                demo.end();
             }
-            play(new ActTwo(story));
-            play(new ActThree(story));
-            play(new ActFour(story));
-            story.remark("");
+            play(new ActTwo(runner));
+            play(new ActThree(runner));
+            play(new ActFour(runner));
+            runner.remark("");
             screen.print(
                     Style.GOOD,
-                    "All four acts finished in " + Durations.seconds(story.elapsed()) + "; every step passed.");
+                    "All four acts finished in " + Durations.seconds(runner.elapsed()) + "; every step passed.");
             if (keep) {
-                new Playground(story, stage).open(home.web(stage));
+                new Playground(runner, demo).open(home.web(demo));
             }
         }
     }
 
     /** Starts the act's cluster, runs the act and removes the cluster. */
     private void play(Act act) {
-        try (Stage stage = open(act)) {
-            play(act, stage);
-            stage.end();
+        try (Stage demo = open(act)) {
+            play(act, demo);
+            demo.end();
         }
     }
 
     private Stage open(Act act) {
-        story.act(act.title());
-        return Stage.open(story, act.cluster());
+        runner.act(act.title());
+        return Stage.open(runner, act.cluster());
     }
 
-    private void play(Act act, Stage stage) {
+    private void play(Act act, Stage demo) {
         try {
-            act.play(stage);
+            act.play(demo);
         } catch (StepFailed e) {
-            stage.programs().forEach(story::logTail);
+            demo.programs().forEach(runner::logTail);
             throw e;
         }
     }

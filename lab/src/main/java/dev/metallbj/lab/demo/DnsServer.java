@@ -9,38 +9,38 @@ final class DnsServer {
     private static final String APP_NAMESPACE = "default";
     private static final String DNS = "dns";
 
-    private final Story story;
+    private final Story runner;
 
-    private DnsServer(Story story) {
-        this.story = story;
+    private DnsServer(Story runner) {
+        this.runner = runner;
     }
 
     /** Starts the components and waits until the Service is announced, as two demo steps. */
-    static User start(Story story, Stage stage) {
-        DnsServer server = new DnsServer(story);
-        server.start(stage);
-        return new User(stage, APP_NAMESPACE, server.visit(stage));
+    static User start(Story runner, Stage demo) {
+        DnsServer server = new DnsServer(runner);
+        server.start(demo);
+        return new User(demo, APP_NAMESPACE, server.visit(demo));
     }
 
-    private void start(Stage stage) {
-        story.step("Start the controller and speakers, and apply the dns-server manifests", () -> {
-            stage.startPrograms();
-            stage.apply("dns-server/ipaddresspool.yaml", OPERATOR);
-            stage.apply("dns-server/l2advertisement.yaml", OPERATOR);
-            stage.apply("dns-server/service.yaml", APP_NAMESPACE);
-            stage.setEndpoints(APP_NAMESPACE, DNS, stage.lab().nodes().toArray(Node[]::new));
-            stage.awaitReady();
+    private void start(Stage demo) {
+        runner.step("Start the controller and speakers, and apply the dns-server manifests", () -> {
+            demo.startPrograms();
+            demo.apply("dns-server/ipaddresspool.yaml", OPERATOR);
+            demo.apply("dns-server/l2advertisement.yaml", OPERATOR);
+            demo.apply("dns-server/service.yaml", APP_NAMESPACE);
+            demo.setEndpoints(APP_NAMESPACE, DNS, demo.lab().nodes().toArray(Node[]::new));
+            demo.awaitReady();
             return "all components are ready; each speaker reports "
-                    + stage.lab().nodes().size() + " live members";
+                    + demo.lab().nodes().size() + " live members";
         });
     }
 
-    private Visit visit(Stage stage) {
-        return story.step(
+    private Visit visit(Stage demo) {
+        return runner.step(
                 "One of the three speakers announces Service " + DNS,
                 () -> {
-                    Visit.Target dns = stage.awaitAddress(APP_NAMESPACE, DNS);
-                    return stage.visitUdp(dns);
+                    Visit.Target dns = demo.awaitAddress(APP_NAMESPACE, DNS);
+                    return demo.visitUdp(dns);
                 },
                 visit ->
                         visit.target().ip() + " is announced by " + visit.node().name());

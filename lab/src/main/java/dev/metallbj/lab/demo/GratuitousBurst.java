@@ -14,10 +14,10 @@ final class GratuitousBurst {
     // The rounds last 4.4 s.
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final Story story;
+    private final Story runner;
 
-    GratuitousBurst(Story story) {
-        this.story = story;
+    GratuitousBurst(Story runner) {
+        this.runner = runner;
     }
 
     /**
@@ -27,7 +27,7 @@ final class GratuitousBurst {
      */
     void check(Wire wire, Visit visit) {
         String ip = visit.target().ip();
-        story.step("Gratuitous ARP for " + ip + ", captured on the client's interface", () -> {
+        runner.step("Gratuitous ARP for " + ip + ", captured on the client's interface", () -> {
             List<GratuitousArp> frames = Check.await(
                     TIMEOUT,
                     ROUNDS + " gratuitous ARP requests and replies for " + ip,
@@ -63,6 +63,6 @@ final class GratuitousBurst {
                     frame.packet().source().toString(),
                     frame.toString());
         }
-        story.show(table);
+        runner.show(table);
     }
 }

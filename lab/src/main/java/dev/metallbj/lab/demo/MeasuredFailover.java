@@ -28,30 +28,30 @@ final class MeasuredFailover {
     /** Includes the last datagram from before the failure in the report. */
     private static final Duration LOOKBACK = Duration.ofMillis(50);
 
-    private final Story story;
-    private final Stage stage;
-    private final User user;
+    private final Story runner;
+    private final Stage demo;
+    private final User probe;
     private final String ip;
     private final Node home;
 
-    MeasuredFailover(Story story, Stage stage, User user) {
-        this.story = story;
-        this.stage = stage;
-        this.user = user;
-        this.ip = user.target().ip();
-        this.home = user.home();
+    MeasuredFailover(Story runner, Stage demo, User probe) {
+        this.runner = runner;
+        this.demo = demo;
+        this.probe = probe;
+        this.ip = probe.target().ip();
+        this.home = probe.home();
     }
 
     /** Unplugs the node and reconnects it, without waiting for it to rejoin. */
     Failover play() {
-        return story.step(
+        return runner.step(
                 "Unplug " + home.name() + " while a client sends a datagram every 5 ms",
                 () -> {
-                    story.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
+                    runner.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     Failover failover = pull();
                     Table table = new Table("TIME", "EVENT");
                     failover.moments().forEach(moment -> table.row(moment.millis() + " ms", moment.what()));
-                    story.show(table);
+                    runner.show(table);
                     return failover;
                 },
                 failover ->
@@ -59,18 +59,18 @@ final class MeasuredFailover {
     }
 
     private Failover pull() {
-        user.awaitAnswersFrom(home);
-        Segment segment = stage.lab().segment();
+        probe.awaitAnswersFrom(home);
+        Segment segment = demo.lab().segment();
         try (Wire wire = Wire.onBridge(segment, "arp or udp port " + GossipSetup.PORT)) {
             Instant time = Instant.now();
             long fault = System.nanoTime();
             home.host().unplug();
-            Node successor = user.awaitAnswersFromOther(stage, home);
-            Outage outage = user.since(fault - LOOKBACK.toNanos())
+            Node successor = probe.awaitAnswersFromOther(demo, home);
+            Outage outage = probe.since(fault - LOOKBACK.toNanos())
                     .datagrams()
                     .longestOutage()
                     .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
-            LogLine gone = stage.speaker(successor).awaitLog(line -> declaresHomeDead(line, time), TIMEOUT);
+            LogLine gone = demo.speaker(successor).awaitLog(line -> declaresHomeDead(line, time), TIMEOUT);
             long decided = fault
                     + Duration.between(time, Instant.parse(gone.field("ts"))).toNanos();
             return failover(successor, outage, decided, wire);
@@ -87,7 +87,7 @@ final class MeasuredFailover {
         long zero = outage.lastAnswered();
         String from = home.name();
         String to = successor.name();
-        GossipReader gossip = new GossipReader(stage.lab().gossip().encryption());
+        GossipReader gossip = new GossipReader(demo.lab().gossip().encryption());
         Predicate<Frame> sentByNext = frame -> frame.source().equals(mac(successor));
         long suspected = first(
                 wire,

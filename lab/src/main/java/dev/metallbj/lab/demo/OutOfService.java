@@ -16,68 +16,71 @@ final class OutOfService {
 
     private static final Duration STAND_IN_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Story story;
-    private final Stage stage;
-    private final User user;
+    private final Story runner;
+    private final Stage demo;
+    private final User probe;
 
-    OutOfService(Story story, Stage stage, User user) {
-        this.story = story;
-        this.stage = stage;
-        this.user = user;
+    OutOfService(Story runner, Stage demo, User probe) {
+        this.runner = runner;
+        this.demo = demo;
+        this.probe = probe;
     }
 
     /** Replaces the announcing node's speaker, as in a rolling update. */
     void replaceSpeaker() {
-        Node home = user.home();
-        user.bringHome(stage);
-        story.step("Replace the speaker on " + home.name() + ", as in a rolling update; the node stays up", () -> {
+        Node home = probe.home();
+        probe.bringHome(demo);
+        runner.step("Replace the speaker on " + home.name() + ", as in a rolling update; the node stays up", () -> {
             long begin = System.nanoTime();
-            story.say("kubectl -n " + DnsServer.OPERATOR + " delete pod " + home.speakerPod());
+            runner.say("kubectl -n " + DnsServer.OPERATOR + " delete pod " + home.speakerPod());
             home.endSpeakerPod(DnsServer.OPERATOR);
-            Check.equal("the speaker's exit code", 0, stage.speaker(home).stop());
+            Check.equal("the speaker's exit code", 0, demo.speaker(home).stop());
             LogLine line = Check.await(
-                            STAND_IN_TIMEOUT, "a standIn log entry from another speaker", this::standIn, Optional::isPresent)
+                            STAND_IN_TIMEOUT,
+                            "a standIn log entry from another speaker",
+                            this::standIn,
+                            Optional::isPresent)
                     .orElseThrow();
-            story.say(line.text());
+            runner.say(line.text());
             Await.pause(SETTLE_TIME);
-            stage.startSpeaker(home);
-            stage.awaitMembers();
+            demo.startSpeaker(home);
+            demo.awaitMembers();
             String seen = checkNoLoss(begin);
             Check.equal(
                     "the list of nodes that responded to datagrams",
                     List.of(home.name()),
-                    user.since(begin).datagrams().owners().stream()
+                    probe.since(begin).datagrams().owners().stream()
                             .map(Tenure::owner)
                             .toList());
-            return user.target().ip() + " stayed on " + home.name() + ", so connections are unaffected; " + seen;
+            return probe.target().ip() + " stayed on " + home.name() + ", so connections are unaffected; " + seen;
         });
     }
 
     private Optional<LogLine> standIn() {
-        return stage.lab().nodes().stream()
-                .filter(node -> !node.equals(user.home()))
-                .flatMap(node -> stage.speaker(node).log().stream())
+        return demo.lab().nodes().stream()
+                .filter(node -> !node.equals(probe.home()))
+                .flatMap(node -> demo.speaker(node).log().stream())
                 .filter(line -> line.event().equals("standIn"))
                 .findFirst();
     }
 
     /** Drains the node like {@code kubectl drain}, which leaves DaemonSet Pods running, and then powers it off. */
     void drain() {
-        Node home = user.home();
-        story.step("Drain " + home.name() + ": the node is cordoned and its Pods move to other nodes", () -> {
+        Node home = probe.home();
+        runner.step("Drain " + home.name() + ": the node is cordoned and its Pods move to other nodes", () -> {
             long begin = System.nanoTime();
-            story.say("kubectl drain " + home.name() + " --ignore-daemonsets");
+            runner.say("kubectl drain " + home.name() + " --ignore-daemonsets");
             home.setUnschedulable(true);
-            stage.setEndpoints(
-                    user.namespace(),
-                    user.target().name(),
-                    stage.lab().nodes().stream()
+            demo.setEndpoints(
+                    probe.namespace(),
+                    probe.target().name(),
+                    demo.lab().nodes().stream()
                             .filter(node -> !node.equals(home))
                             .toArray(Node[]::new));
-            Node other = user.awaitAnswersFromOther(stage, home);
-            return user.target().ip() + " moved to " + other.name() + "; " + checkNoLoss(begin);
+            Node other = probe.awaitAnswersFromOther(demo, home);
+            return probe.target().ip() + " moved to " + other.name() + "; " + checkNoLoss(begin);
         });
-        story.step("Power off " + home.name(), () -> {
+        runner.step("Power off " + home.name(), () -> {
             long begin = System.nanoTime();
             home.host().unplug();
             String seen = checkNoLoss(begin);
@@ -89,7 +92,7 @@ final class OutOfService {
     /** Waits for delayed effects, checks that no datagram was lost, and returns a summary. */
     private String checkNoLoss(long begin) {
         Await.pause(SETTLE_TIME);
-        User.Seen seen = user.since(begin);
+        User.Seen seen = probe.since(begin);
         Check.equal("the number of lost datagrams", 0, seen.datagrams().lost());
         Doubled doubled = seen.questions().doubled();
         return "datagrams: " + seen.datagrams().sent() + " sent, "

@@ -19,31 +19,31 @@ final class PlannedMove {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int CONNECTIONS_AFTER_MOVE = 20;
 
-    private final Story story;
-    private final Stage stage;
+    private final Story runner;
+    private final Stage demo;
 
-    PlannedMove(Story story, Stage stage) {
-        this.story = story;
-        this.stage = stage;
+    PlannedMove(Story runner, Stage demo) {
+        this.runner = runner;
+        this.demo = demo;
     }
 
     /** Moves the Service's IP to another node and back. */
     void play(String namespace, Visit.Target service) {
-        Visit before = stage.visitor().visit(service);
+        Visit before = demo.visitor().visit(service);
         Node home = before.node();
-        Visit away = story.step(
+        Visit away = runner.step(
                 "Planned move: label " + home.name() + " to exclude it from load balancing",
                 () -> {
-                    story.say("kubectl label node " + home.name() + " " + LABEL + "=true");
+                    runner.say("kubectl label node " + home.name() + " " + LABEL + "=true");
                     return move(before, () -> home.label(LABEL, "true"));
                 },
                 visit -> service.ip() + " moved from " + home.name() + " to "
                         + visit.node().name());
-        story.step("Remove the label, and move the IP back with the metallb.io/home annotation", () -> {
-            story.say("kubectl label node " + home.name() + " " + LABEL + "-");
+        runner.step("Remove the label, and move the IP back with the metallb.io/home annotation", () -> {
+            runner.say("kubectl label node " + home.name() + " " + LABEL + "-");
             home.unlabel(LABEL);
-            stage.showHome(namespace, service.name(), home);
-            Visit back = move(away, () -> stage.setHome(namespace, service.name(), home));
+            demo.showHome(namespace, service.name(), home);
+            Visit back = move(away, () -> demo.setHome(namespace, service.name(), home));
             Check.equal("the node that announces " + service.ip() + " again", home, back.node());
             return service.ip() + " is back on " + home.name();
         });
@@ -51,8 +51,8 @@ final class PlannedMove {
 
     /** Triggers a move, and waits until the client's traffic has followed it. */
     private Visit move(Visit before, Runnable cause) {
-        try (Wire wire = stage.lab().client().capture("arp");
-                Traffic traffic = Traffic.start(stage.visitor(), before.target())) {
+        try (Wire wire = demo.lab().client().capture("arp");
+                Traffic traffic = Traffic.start(demo.visitor(), before.target())) {
             Timeline timeline = new Timeline();
             cause.run();
             timeline.add("the API server accepted the change");
@@ -63,10 +63,10 @@ final class PlannedMove {
                             + before.target().ip());
             Answer first = awaitAnother(traffic, before.node());
             timeline.add(first.nanoTime(), "first TCP connection served by " + first.from());
-            Visit after = stage.visitor().visit(before.target());
+            Visit after = demo.visitor().visit(before.target());
             Check.equal("the source MAC of the gratuitous ARP", after.mac(), claim.source());
-            story.show(timeline.table());
-            story.say("the client's neighbor entry changed from " + before.mac() + " to " + after.mac());
+            runner.show(timeline.table());
+            runner.say("the client's neighbor entry changed from " + before.mac() + " to " + after.mac());
             expectNoneFailed(traffic);
             return after;
         }
@@ -100,11 +100,11 @@ final class PlannedMove {
                 CONNECTIONS_AFTER_MOVE + " more connections",
                 traffic::answers,
                 all -> all.size() >= atMove + CONNECTIONS_AFTER_MOVE);
-        Set<String> names = stage.lab().nodes().stream().map(Node::name).collect(Collectors.toSet());
+        Set<String> names = demo.lab().nodes().stream().map(Node::name).collect(Collectors.toSet());
         List<Answer> failed = answers.stream()
                 .filter(answer -> !names.contains(answer.from()))
                 .toList();
         Check.that(failed.isEmpty(), "no failed connections", failed);
-        story.say(answers.size() + " sequential TCP connections during the move; none failed");
+        runner.say(answers.size() + " sequential TCP connections during the move; none failed");
     }
 }

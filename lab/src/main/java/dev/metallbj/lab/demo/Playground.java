@@ -17,27 +17,27 @@ final class Playground {
     private static final InetSocketAddress STATUS_PAGE =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Program.STATUS_PAGE_PORT);
 
-    private final Story story;
-    private final Stage stage;
+    private final Story runner;
+    private final Stage demo;
 
-    Playground(Story story, Stage stage) {
-        this.story = story;
-        this.stage = stage;
+    Playground(Story runner, Stage demo) {
+        this.runner = runner;
+        this.demo = demo;
     }
 
     /** Prints the commands, and waits for Enter or the end of standard input. */
     void open(Visit.Target service) {
-        story.remark("");
-        story.remark("The cluster from act 1 is still running. Try these commands as root in another terminal:");
+        runner.remark("");
+        runner.remark("The cluster from act 1 is still running. Try these commands as root in another terminal:");
         kubernetes(service);
         printFaultCommands(service);
         client(service);
         printLogCommands();
-        try (Relay page = Relay.start(stage.lab().segment().namespace(), STATUS_PAGE)) {
+        try (Relay page = Relay.start(demo.lab().segment().namespace(), STATUS_PAGE)) {
             heading("Watch the changes live on the status page, in a browser on this machine");
             command("http://localhost:" + page.port());
-            story.remark("");
-            story.remark("Press Enter or Ctrl-C to stop the cluster and clean up.");
+            runner.remark("");
+            runner.remark("Press Enter or Ctrl-C to stop the cluster and clean up.");
             awaitEnter();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot forward a port to the status page", e);
@@ -47,7 +47,7 @@ final class Playground {
     private void kubernetes(Visit.Target service) {
         Path directory = Binaries.find().kubectl().getParent();
         heading("Inspect the cluster");
-        command("export KUBECONFIG=" + stage.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
+        command("export KUBECONFIG=" + demo.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
         command("kubectl get services");
         command("kubectl -n " + ActOne.OPERATOR + " get ipaddresspools,l2advertisements");
         command("kubectl describe service " + service.name());
@@ -57,26 +57,26 @@ final class Playground {
                 + service.name() + "/more/' | kubectl create -f -");
         heading("Exclude a node from load balancing, then include it again");
         String label =
-                "kubectl label node " + stage.visitor().visit(service).node().name() + " " + PlannedMove.LABEL;
+                "kubectl label node " + demo.visitor().visit(service).node().name() + " " + PlannedMove.LABEL;
         command(label + "=true");
         command(label + "-");
     }
 
     /** Prints commands that cause faults. Each is undone by the command after it, or lasts until the demo ends. */
     private void printFaultCommands(Visit.Target service) {
-        Node node = stage.visitor().visit(service).node();
-        String cable = "ip -n " + stage.lab().segment().namespace().name() + " link set "
+        Node node = demo.visitor().visit(service).node();
+        String cable = "ip -n " + demo.lab().segment().namespace().name() + " link set "
                 + node.host().port().bridgePort();
         heading("Simulate a failure: unplug " + node.name() + " for 5 seconds, or kill its speaker permanently");
         command(cable + " down; sleep 5; " + cable + " up");
-        command("kill -9 " + stage.speaker(node).process().pid());
+        command("kill -9 " + demo.speaker(node).process().pid());
         heading("Cordon and uncordon the node; the IP moves before any Pod is evicted");
         command("kubectl cordon " + node.name());
         command("kubectl uncordon " + node.name());
     }
 
     private void client(Visit.Target service) {
-        Lab lab = stage.lab();
+        Lab lab = demo.lab();
         String namespace = lab.client().host().namespace().name();
         String inClient = "ip netns exec " + namespace + " ";
         heading("On the client: connect, flush and show the neighbor table, and watch ARP traffic");
@@ -102,23 +102,23 @@ final class Playground {
 
     private void printLogCommands() {
         heading("View logs and metrics");
-        Path logs = stage.lab().run().directory();
+        Path logs = demo.lab().run().folder();
         command("tail -f " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
-        Node node = stage.lab().nodes().getFirst();
+        Node node = demo.lab().nodes().getFirst();
         String scrape = "http://127.0.0.1:" + Program.METRICS_PORT + "/metrics";
         if (Commands.find("curl").isPresent()) {
             command("ip netns exec " + node.host().namespace().name() + " curl -s " + scrape);
-            command("ip netns exec " + stage.lab().segment().namespace().name() + " curl -s " + scrape);
+            command("ip netns exec " + demo.lab().segment().namespace().name() + " curl -s " + scrape);
         }
     }
 
     private void heading(String text) {
-        story.remark("");
-        story.remark("# " + text);
+        runner.remark("");
+        runner.remark("# " + text);
     }
 
     private void command(String line) {
-        story.command(line);
+        runner.command(line);
     }
 
     private static void awaitEnter() {

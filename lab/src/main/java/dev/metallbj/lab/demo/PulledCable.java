@@ -18,14 +18,14 @@ final class PulledCable {
 
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Story story;
-    private final Stage stage;
-    private final User user;
+    private final Story runner;
+    private final Stage demo;
+    private final User probe;
 
-    PulledCable(Story story, Stage stage, User user) {
-        this.story = story;
-        this.stage = stage;
-        this.user = user;
+    PulledCable(Story runner, Stage demo, User probe) {
+        this.runner = runner;
+        this.demo = demo;
+        this.probe = probe;
     }
 
     /** Runs the failovers, and shows the log entry and the Event of the new owner. */
@@ -35,13 +35,13 @@ final class PulledCable {
     }
 
     private Node pull() {
-        Node home = user.home();
-        return story.step(
+        Node home = probe.home();
+        return runner.step(
                 "Unplug and reconnect " + home.name() + " " + RUNS
                         + " times while a client sends a datagram every 5 ms",
                 () -> {
-                    story.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
-                    stage.showHome(user.namespace(), user.target().name(), home);
+                    runner.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
+                    demo.showHome(probe.namespace(), probe.target().name(), home);
                     List<Duration> outages = new ArrayList<>();
                     Node successor = home;
                     for (int i = 0; i < RUNS; i++) {
@@ -54,13 +54,13 @@ final class PulledCable {
     }
 
     private Node pullOnce(Node home, List<Duration> outages) {
-        user.bringHome(stage);
+        probe.bringHome(demo);
         long fault = System.nanoTime();
         home.host().unplug();
         Node successor;
         try {
-            successor = user.awaitAnswersFromOther(stage, home);
-            Outage outage = user.since(fault)
+            successor = probe.awaitAnswersFromOther(demo, home);
+            Outage outage = probe.since(fault)
                     .datagrams()
                     .longestOutage()
                     .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
@@ -77,28 +77,28 @@ final class PulledCable {
 
     private void show(List<Duration> outages) {
         Histogram histogram = new Histogram(outages);
-        story.show(histogram.table());
-        story.say("time between the last response and the next: " + histogram);
+        runner.show(histogram.table());
+        runner.say("time between the last response and the next: " + histogram);
     }
 
     private void showLogAndEvent(Node successor) {
-        story.step("The speaker that took over logs the failover and emits an Event", () -> {
-            LogLine line = failoverLine(stage.speaker(successor));
-            story.say(line.text());
+        runner.step("The speaker that took over logs the failover and emits an Event", () -> {
+            LogLine line = failoverLine(demo.speaker(successor));
+            runner.say(line.text());
             Event event = Check.await(
                             LOG_TIMEOUT,
                             "a nodeAssigned Event that mentions the failover",
                             this::failoverEvent,
                             Optional::isPresent)
                     .orElseThrow();
-            story.say("kubectl -n " + user.namespace() + " get events");
+            runner.say("kubectl -n " + probe.namespace() + " get events");
             Table table = new Table("TYPE", "REASON", "OBJECT");
             table.row(
                     event.getType(),
                     event.getReason(),
                     "service/" + event.getRegarding().getName());
-            story.show(table);
-            story.say(event.getNote());
+            runner.show(table);
+            runner.say(event.getNote());
             return "from " + line.field("from") + " to " + line.field("to") + ", " + line.field("silentMillis")
                     + " ms after the last contact";
         });
@@ -113,10 +113,10 @@ final class PulledCable {
     }
 
     private Optional<Event> failoverEvent() {
-        return stage.lab().kubernetes().events().v1().events().inNamespace(user.namespace()).list().getItems().stream()
+        return demo.lab().kubernetes().events().v1().events().inNamespace(probe.namespace()).list().getItems().stream()
                 .filter(event -> event.getReason().equals("nodeAssigned")
                         && event.getNote().contains("failover")
-                        && event.getRegarding().getName().equals(user.target().name()))
+                        && event.getRegarding().getName().equals(probe.target().name()))
                 .findFirst();
     }
 }

@@ -28,7 +28,7 @@ public final class RecordedDemo {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Screen screen = new Screen(new PrintStream(new Tee(), true, StandardCharsets.UTF_8), false);
-    private final Story story = new Story(screen);
+    private final Story runner = new Story(screen);
 
     private RecordedDemo() {}
 
@@ -71,22 +71,22 @@ public final class RecordedDemo {
     }
 
     private Recording play() {
-        ActThree act = new ActThree(story);
-        story.act(act.title());
-        try (Stage stage = Stage.open(story, act.cluster());
-                User user = DnsServer.start(story, stage)) {
-            Failover failover = new MeasuredFailover(story, stage, user).play();
-            return new Recording(path(stage, user.visit(), failover), failover, lastSteps());
+        ActThree act = new ActThree(runner);
+        runner.act(act.title());
+        try (Stage demo = Stage.open(runner, act.cluster());
+                User probe = DnsServer.start(runner, demo)) {
+            Failover failover = new MeasuredFailover(runner, demo, probe).play();
+            return new Recording(path(demo, probe.visit(), failover), failover, lastSteps());
         }
     }
 
-    private static AddressPath path(Stage stage, Visit visit, Failover failover) {
-        LogLine announced = stage.speaker(visit.node()).log().stream()
+    private static AddressPath path(Stage demo, Visit visit, Failover failover) {
+        LogLine announced = demo.speaker(visit.node()).log().stream()
                 .filter(line -> line.event().equals("serviceAnnounced"))
                 .findFirst()
                 .orElseThrow(() -> new StepFailed("a serviceAnnounced log entry on " + visit.node(), "none"));
-        List<Node> order = new ArrayList<>(List.of(visit.node(), stage.lab().node(failover.to())));
-        stage.lab().nodes().stream().filter(node -> !order.contains(node)).forEach(order::add);
+        List<Node> order = new ArrayList<>(List.of(visit.node(), demo.lab().node(failover.to())));
+        demo.lab().nodes().stream().filter(node -> !order.contains(node)).forEach(order::add);
         return new AddressPath(
                 announced.field("service"),
                 announced.field("pool"),
@@ -94,7 +94,7 @@ public final class RecordedDemo {
                 order.stream()
                         .map(node -> new Speaker(node.name(), node.addresses().mac()))
                         .toList(),
-                stage.lab().client().host().addresses().v4(),
+                demo.lab().client().host().addresses().v4(),
                 visit.arpLatency().toNanos() / 1e6);
     }
 

@@ -2,10 +2,10 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
+import dev.metallbj.lab.program.Metrics;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.component.Metrics;
-import dev.metallbj.lab.component.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -22,28 +22,28 @@ final class Stage implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(20);
 
-    private final Story story;
+    private final Story runner;
     private final Lab lab;
     private final Visitor visitor;
     private final Map<String, Program> programs = new LinkedHashMap<>();
 
-    private Stage(Story story, Lab lab) {
-        this.story = story;
+    private Stage(Story runner, Lab lab) {
+        this.runner = runner;
         this.lab = lab;
         this.visitor = new Visitor(lab);
     }
 
     /** Starts the cluster as a demo step. */
-    static Stage open(Story story, Lab.Builder builder) {
-        Lab lab = story.step(
+    static Stage open(Story runner, Lab.Builder builder) {
+        Lab lab = runner.step(
                 "Start etcd, kube-apiserver, three nodes and a client on one Ethernet segment",
                 () -> builder.crds(ProjectFiles.get("crds/manifests"))
-                        .onProgress(story::say)
+                        .onProgress(runner::say)
                         .start(),
                 started -> String.join(
                                 ", ", started.nodes().stream().map(Node::name).toList()) + ", client; "
                         + started.apiServer().url());
-        return new Stage(story, lab);
+        return new Stage(runner, lab);
     }
 
     Lab lab() {
@@ -69,7 +69,7 @@ final class Stage implements AutoCloseable {
 
     private void add(String name, Program component) {
         programs.put(name, component);
-        story.say("started " + component);
+        runner.say("started " + component);
     }
 
     /** Waits until all components are ready and all speakers have joined. */
@@ -118,21 +118,21 @@ final class Stage implements AutoCloseable {
      */
     void apply(String file, String namespace) {
         Path path = ProjectFiles.get("lab/manifests").resolve(file);
-        story.say("kubectl -n " + namespace + " apply -f lab/manifests/" + file);
+        runner.say("kubectl -n " + namespace + " apply -f lab/manifests/" + file);
         lab.apiServer().manifests().apply(path, namespace, Map.of());
     }
 
     /** Writes a Service's EndpointSlice, because the lab has no EndpointSlice controller. */
     void setEndpoints(String namespace, String service, Node... nodes) {
         List<Node> all = List.of(nodes);
-        story.say("Service " + service + " has ready endpoints on "
+        runner.say("Service " + service + " has ready endpoints on "
                 + String.join(", ", all.stream().map(Node::name).toList()));
         lab.endpoints().setReady(namespace, service, all);
     }
 
     /** Prints the kubectl command that moves a Service's IPs to a node. */
     void showHome(String namespace, String service, Node node) {
-        story.say("kubectl -n " + namespace + " annotate service " + service + " --overwrite metallb.io/home="
+        runner.say("kubectl -n " + namespace + " annotate service " + service + " --overwrite metallb.io/home="
                 + node.name());
     }
 
@@ -164,11 +164,11 @@ final class Stage implements AutoCloseable {
                         () -> event(namespace, service, reason),
                         Optional::isPresent)
                 .orElseThrow();
-        story.say("kubectl -n " + namespace + " get events");
+        runner.say("kubectl -n " + namespace + " get events");
         Table table = new Table("TYPE", "REASON", "OBJECT");
         table.row(event.getType(), event.getReason(), "service/" + service);
-        story.show(table);
-        story.say(event.getNote());
+        runner.show(table);
+        runner.say(event.getNote());
         return event;
     }
 
@@ -184,7 +184,7 @@ final class Stage implements AutoCloseable {
         Visit visit = visitor.visitUdp(target);
         Table table = Visit.table();
         visit.addTo(table);
-        story.show(table);
+        runner.show(table);
         return visit;
     }
 
@@ -193,7 +193,7 @@ final class Stage implements AutoCloseable {
         List<Visit> visits = targets.stream().map(visitor::visit).toList();
         Table table = Visit.table();
         visits.forEach(visit -> visit.addTo(table));
-        story.show(table);
+        runner.show(table);
         return visits;
     }
 
@@ -211,14 +211,14 @@ final class Stage implements AutoCloseable {
                 lines.add(line);
             }
         }
-        story.say("from " + component.process().name() + ":");
-        lines.forEach(line -> story.say("  " + line));
+        runner.say("from " + component.process().name() + ":");
+        lines.forEach(line -> runner.say("  " + line));
         return metrics;
     }
 
     /** Stops the components with SIGTERM as a demo step, and removes the cluster. */
     void end() {
-        story.step("Send SIGTERM to all components: they withdraw their announcements and exit", () -> {
+        runner.step("Send SIGTERM to all components: they withdraw their announcements and exit", () -> {
             for (Program component : programs.values()) {
                 Check.equal("the exit code of " + component, 0, component.stop());
             }

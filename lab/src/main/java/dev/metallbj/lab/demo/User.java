@@ -22,12 +22,12 @@ final class User implements AutoCloseable {
     private final AnswerProbe arp;
 
     /** Starts probing a Service in the given namespace. */
-    User(Stage stage, String namespace, Visit visit) {
+    User(Stage demo, String namespace, Visit visit) {
         this.namespace = namespace;
         this.visit = visit;
         this.udp = UdpProbe.start(
-                stage.lab().client(), visit.target().ip(), visit.target().port());
-        this.arp = AnswerProbe.start(stage.lab().client(), visit.target().ip());
+                demo.lab().client(), visit.target().ip(), visit.target().port());
+        this.arp = AnswerProbe.start(demo.lab().client(), visit.target().ip());
     }
 
     /**
@@ -57,9 +57,9 @@ final class User implements AutoCloseable {
     }
 
     /** Waits until the original node has rejoined, and moves the IP back to it. */
-    void bringHome(Stage stage) {
-        stage.awaitMembers();
-        stage.setHome(namespace, target().name(), home());
+    void bringHome(Stage demo) {
+        demo.awaitMembers();
+        demo.setHome(namespace, target().name(), home());
         awaitAnswersFrom(home());
     }
 
@@ -73,11 +73,11 @@ final class User implements AutoCloseable {
     }
 
     /** Waits until a node other than {@code old} responds to consecutive datagrams. */
-    Node awaitAnswersFromOther(Stage stage, Node old) {
+    Node awaitAnswersFromOther(Stage demo, Node old) {
         Node other = Check.await(
                         TIMEOUT,
                         target() + " is served by a node other than " + old.name(),
-                        () -> stage.lab().nodes().stream()
+                        () -> demo.lab().nodes().stream()
                                 .filter(node -> !node.equals(old))
                                 .filter(node ->
                                         udp.awaitAnswers(node.name(), System.nanoTime(), 2, Duration.ofMillis(20)))

@@ -74,8 +74,7 @@ public final class Libc {
      */
     public static void signal(long pid, Signal signal) throws IOException {
         if (pid <= 1) {
-            throw new IllegalArgumentException(
-                    "refusing to signal the PID " + pid); // 0 and below are process groups
+            throw new IllegalArgumentException("refusing to signal the PID " + pid); // 0 and below are process groups
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);

@@ -136,7 +136,6 @@ public final class Node {
                         .addToLabels("app.kubernetes.io/name", "metallb")
                         .addToLabels("component", "speaker")
                         .addToLabels("app.kubernetes.io/component", "speaker")
-                        .addToLabels(image.labels())
                         .endMetadata()
                         .withNewSpec()
                         .withNodeName(name())

@@ -1,30 +1,15 @@
 package dev.metallbj.lab.node;
 
-import java.util.Map;
-import java.util.Optional;
-
 /**
- * The image and version label of a speaker Pod, from which other speakers infer the version of a MetalLB speaker
- * (behaviour 5, rule sets).
- *
- * @param image the container image with its tag
- * @param version the label {@code app.kubernetes.io/version}
+ * The image of a speaker Pod. Other speakers infer the version of a MetalLB speaker from its tag (behaviour 5, rule
+ * sets).
  */
-public record SpeakerImage(String image, Optional<String> version) {
+public record SpeakerImage(String image) {
     /** This project's image. */
-    public static final SpeakerImage OURS = new SpeakerImage("metallb-java/speaker", Optional.empty());
+    public static final SpeakerImage OURS = new SpeakerImage("metallb-java/speaker");
 
-    /** Returns MetalLB's image, with the version only in its tag. */
+    /** Returns MetalLB's image of a version such as {@code 0.14.9}. */
     public static SpeakerImage original(String version) {
-        return new SpeakerImage("quay.io/metallb/speaker:v" + version, Optional.empty());
-    }
-
-    /** Returns a copy with the version label. */
-    public SpeakerImage labelled(String label) {
-        return new SpeakerImage(image, Optional.of(label));
-    }
-
-    Map<String, String> labels() {
-        return version.map(label -> Map.of("app.kubernetes.io/version", label)).orElse(Map.of());
+        return new SpeakerImage("quay.io/metallb/speaker:v" + version);
     }
 }

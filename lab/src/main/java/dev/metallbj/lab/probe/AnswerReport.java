@@ -181,7 +181,8 @@ public record AnswerReport(List<Question> questions) {
     @Override
     public String toString() {
         Doubled doubled = doubled();
-        return sent() + " requests, " + unanswered() + " unanswered, " + doubled.count + " with duplicate replies within "
+        return sent() + " requests, " + unanswered() + " unanswered, " + doubled.count
+                + " with duplicate replies within "
                 + doubled.duration.toMillis() + " ms, largest client-side gap "
                 + largestGap().toMillis() + " ms, replies from "
                 + answerers();

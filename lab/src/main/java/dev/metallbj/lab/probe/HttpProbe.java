@@ -132,7 +132,10 @@ public final class HttpProbe implements AutoCloseable {
                 end(open, answered(open) ? State.ANSWERED : State.CUT);
             }
         } catch (IOException e) {
-            end(open, open.request.state == State.CONNECTING && wasNeverEstablished(e) ? State.LOST : State.CUT, e.toString());
+            end(
+                    open,
+                    open.request.state == State.CONNECTING && wasNeverEstablished(e) ? State.LOST : State.CUT,
+                    e.toString());
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param sourceIp the source IP; {@code ::} in duplicate address detection
  * @param destinationIp the destination IP
  * @param type {@link #SOLICITATION} or {@link #ADVERTISEMENT}
- * @param flags a combination of {@link #ROUTER}, {@link #SOLICITED} and {@link #OVERRIDE}; 0 in a solicitation
+ * @param flags a combination of {@link #SOLICITED} and {@link #OVERRIDE}; 0 in a solicitation
  * @param target the IP that is solicited or advertised
  * @param linkLayerAddress the source (solicitation) or target (advertisement) link-layer address option, if present
  */
@@ -35,9 +35,6 @@ public record Ndp(
     /** The ICMPv6 type of a neighbor advertisement. */
     public static final int ADVERTISEMENT = 136;
 
-    /** The flag that marks the sender as a router. */
-    public static final int ROUTER = 0x80;
-
     /** The flag that marks a reply to a solicitation. */
     public static final int SOLICITED = 0x40;
 
@@ -46,9 +43,6 @@ public record Ndp(
 
     /** The all-nodes multicast address. */
     public static final IpAddress ALL_NODES = IpAddress.parse("ff02::1");
-
-    /** The source address in duplicate address detection. */
-    public static final IpAddress UNSPECIFIED = IpAddress.parse("::");
 
     private static final int IPV6 = EthernetFrame.HEADER_LENGTH;
     private static final int ICMP = IPV6 + 40;
@@ -73,12 +67,6 @@ public record Ndp(
         return new Ndp(multicastMac(group), sender, senderIp, group, SOLICITATION, 0, target, Optional.of(sender));
     }
 
-    /** Builds a solicitation for duplicate address detection (RFC 4862 section 5.4.2). */
-    public static Ndp duplicateDetection(MacAddress sender, IpAddress target) {
-        IpAddress group = solicitedNode(target);
-        return new Ndp(multicastMac(group), sender, UNSPECIFIED, group, SOLICITATION, 0, target, Optional.empty());
-    }
-
     /** Builds an unsolicited advertisement to all nodes (RFC 4861 section 7.2.6). */
     public static Ndp announcement(MacAddress owner, IpAddress target, boolean override) {
         return new Ndp(
@@ -94,7 +82,8 @@ public record Ndp(
 
     /** Builds a solicited advertisement to one host. */
     public static Ndp answer(MacAddress owner, IpAddress target, MacAddress sender, IpAddress senderIp) {
-        return new Ndp(sender, owner, target, senderIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
+        return new Ndp(
+                sender, owner, target, senderIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
     }
 
     /** Decodes a frame. Returns empty if it is not NDP, is malformed or has a wrong checksum. */

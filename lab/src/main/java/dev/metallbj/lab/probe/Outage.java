@@ -20,7 +20,7 @@ public record Outage(long lastAnswered, long firstAnswered, int lost, Duration l
 
     @Override
     public String toString() {
-        return duration().toMillis() + " ms, " + lost + " probes lost, largest client-side gap " + largestGap.toMillis() + " ms"
-                + (over ? "" : ", ongoing");
+        return duration().toMillis() + " ms, " + lost + " probes lost, largest client-side gap " + largestGap.toMillis()
+                + " ms" + (over ? "" : ", ongoing");
     }
 }

@@ -116,7 +116,9 @@ class AdvisoriesTest {
     @Test
     void reportsNoAdvisoriesWithTheDate() throws IOException {
         serve(Map.of());
-        assertEquals("# Advisories\n\nOn 2026-01-02, no advisories were known for the 3 packages in the image.\n", page(url()));
+        assertEquals(
+                "# Advisories\n\nOn 2026-01-02, no advisories were known for the 3 packages in the image.\n",
+                page(url()));
     }
 
     @Test

@@ -32,11 +32,11 @@ public final class ClusterDemo {
     private static final Duration EXPECTED_STARTUP_TIME = Duration.ofSeconds(40);
 
     private final Screen screen;
-    private final Story story;
+    private final Story runner;
 
     private ClusterDemo(Screen screen) {
         this.screen = screen;
-        this.story = new Story(screen);
+        this.runner = new Story(screen);
     }
 
     /**
@@ -70,12 +70,12 @@ public final class ClusterDemo {
                 keep(cluster, installation, ip);
             } else {
                 runDisruptions(cluster, installation, ip);
-                story.step("Remove the cluster", () -> {
+                runner.step("Remove the cluster", () -> {
                     cluster.run().close();
                     return "everything was removed";
                 });
             }
-            screen.print(Style.GOOD, "Done in " + Durations.seconds(story.elapsed()) + "; all steps passed.");
+            screen.print(Style.GOOD, "Done in " + Durations.seconds(runner.elapsed()) + "; all steps passed.");
             return 0;
         } catch (StepFailed e) {
             screen.print(Style.BAD, "A step failed. The cluster was removed.");
@@ -84,15 +84,15 @@ public final class ClusterDemo {
     }
 
     private Cluster open() {
-        return story.step(
+        return runner.step(
                 "Start a cluster: a control plane, " + NODES
                         + " nodes with kubelet and containerd, and a client on their segment",
                 () -> {
                     long begin = System.nanoTime();
-                    Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), story::say);
+                    Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), runner::say);
                     Duration took = Duration.ofNanos(System.nanoTime() - begin);
                     if (took.compareTo(EXPECTED_STARTUP_TIME) > 0) {
-                        story.say("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
+                        runner.say("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
                                 + " that an idle machine takes");
                     }
                     return cluster;
@@ -102,18 +102,18 @@ public final class ClusterDemo {
 
     /** Installs everything, and returns the Service's IP once it is announced. */
     private String install(Installation installation) {
-        story.step("Deploy an application on two nodes, with a LoadBalancer Service", () -> {
+        runner.step("Deploy an application on two nodes, with a LoadBalancer Service", () -> {
             installation.applyService();
             return "its Pods are ready, EXTERNAL-IP is pending";
         });
         long begin = System.nanoTime();
-        story.step("Run helm install --wait with limits of 100m CPU and 100Mi, then create a pool", () -> {
+        runner.step("Run helm install --wait with limits of 100m CPU and 100Mi, then create a pool", () -> {
             installation.install("-f", ProjectFiles.get(Installation.LIMITED).toString());
             Duration ready = Duration.ofNanos(System.nanoTime() - begin);
             installation.applyPool();
             return "ready after " + Durations.seconds(ready) + ", pool and advertisement accepted";
         });
-        String ip = story.step(
+        String ip = runner.step(
                 "The Service gets an IP",
                 () -> {
                     String address = installation.awaitAddress();
@@ -121,7 +121,7 @@ public final class ClusterDemo {
                     return address;
                 },
                 address -> address + " is announced " + since(begin) + " after helm install began");
-        story.step("HTTP from the client through " + ip, () -> "served by the Pod on " + installation.get(ip));
+        runner.step("HTTP from the client through " + ip, () -> "served by the Pod on " + installation.get(ip));
         return ip;
     }
 
@@ -139,7 +139,7 @@ public final class ClusterDemo {
                 () -> new Disturbances(cluster, installation, local).restartApplication());
         cutPower(cluster, installation, disturbances);
         uninstall(installation, disturbances);
-        story.step("helm install again: the Service keeps its IP", disturbances::installAgain, ClusterDemo::describe);
+        runner.step("helm install again: the Service keeps its IP", disturbances::installAgain, ClusterDemo::describe);
         Check.equal("the Service's IP", Optional.of(ip), installation.address());
     }
 
@@ -153,7 +153,7 @@ public final class ClusterDemo {
             runLosslessStep("kubectl rollout restart of the DaemonSet", () -> disturbances.roll(node));
             runLosslessStep("kubectl delete pod of the announcing speaker", () -> disturbances.deleteSpeaker(node));
             runLosslessStep("Kill each speaker in turn", () -> disturbances.killSpeakers(node));
-            story.step("Check the long-lived connections", () -> {
+            runner.step("Check the long-lived connections", () -> {
                 Check.equal("broken connections", List.of(), clients.broken());
                 Check.that(clients.noIpMoved(), "every IP on its original node", clients.announcers());
                 return clients + "; no IP has moved";
@@ -162,7 +162,7 @@ public final class ClusterDemo {
     }
 
     private LongLivedClients connect(Cluster cluster, Installation installation) {
-        return story.step(
+        return runner.step(
                 "Connect clients through one IP on each node; each sends a request every second",
                 () -> LongLivedClients.connect(cluster, installation),
                 LongLivedClients::toString);
@@ -173,7 +173,7 @@ public final class ClusterDemo {
         runLosslessStep("kubectl drain " + node.name() + ", the announcing node", () -> disturbances.drain(node));
         runLosslessStep("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
         ClusterNode next = disturbances.announcer();
-        story.step("Move the controller to " + next.name() + ", the announcing node", () -> {
+        runner.step("Move the controller to " + next.name() + ", the announcing node", () -> {
             disturbances.moveController(next);
             return "controller and announcing speaker on " + next.name();
         });
@@ -184,11 +184,11 @@ public final class ClusterDemo {
     private void cutPower(Cluster cluster, Installation installation, Disturbances disturbances) {
         ClusterNode node = disturbances.announcer();
         try (LongLivedClients clients = connect(cluster, installation)) {
-            story.step("Power off " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
+            runner.step("Power off " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
             Map<String, ClusterNode> announcers = clients.announcers();
             // Requests may fail here, because Kubernetes routes to the node's Pods shortly before they run.
-            story.step("Power the node on again", () -> disturbances.powerOn(node), ClusterDemo::describe);
-            story.step("Check the long-lived connections", () -> {
+            runner.step("Power the node on again", () -> disturbances.powerOn(node), ClusterDemo::describe);
+            runner.step("Check the long-lived connections", () -> {
                 Check.equal("broken connections elsewhere", List.of(), clients.brokenOnOtherNodes(node));
                 Check.equal("the announcing nodes", announcers, clients.announcers());
                 return clients.broken().size() + " broke, all through " + node.name() + "; no IP has moved back";
@@ -198,15 +198,15 @@ public final class ClusterDemo {
 
     private void uninstall(Installation installation, Disturbances disturbances) {
         String before = installation.describePreservedState();
-        story.step("helm uninstall", disturbances::uninstall, ClusterDemo::describe);
-        story.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
+        runner.step("helm uninstall", disturbances::uninstall, ClusterDemo::describe);
+        runner.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
             Check.equal("the preserved objects", before, installation.describePreservedState());
             return before;
         });
     }
 
     private void runLosslessStep(String title, Supplier<Disturbance> operation) {
-        story.step(
+        runner.step(
                 title,
                 () -> {
                     Disturbance seen = operation.get();
@@ -221,18 +221,18 @@ public final class ClusterDemo {
     }
 
     private void keep(Cluster cluster, Installation installation, String ip) {
-        story.remark("");
-        story.remark("The cluster stays up until you press Enter. In another terminal:");
-        story.command("export KUBECONFIG=" + cluster.apiServer().kubeconfig());
-        story.command("alias kubectl=" + cluster.kubectl().program() + " helm="
+        runner.remark("");
+        runner.remark("The cluster stays up until you press Enter. In another terminal:");
+        runner.command("export KUBECONFIG=" + cluster.apiServer().kubeconfig());
+        runner.command("alias kubectl=" + cluster.kubectl().program() + " helm="
                 + installation.helm().program());
-        story.command("kubectl get pods -A -o wide; kubectl get servicel2statuses -A");
-        story.command("ip netns exec " + cluster.client().host().namespace().name() + " curl http://" + ip + "/");
+        runner.command("kubectl get pods -A -o wide; kubectl get servicel2statuses -A");
+        runner.command("ip netns exec " + cluster.client().host().namespace().name() + " curl http://" + ip + "/");
         for (ClusterNode node : cluster.nodes()) {
-            story.command("nsenter --all --target $(pgrep -P " + node.pid() + ") # into " + node.name());
+            runner.command("nsenter --all --target $(pgrep -P " + node.pid() + ") # into " + node.name());
         }
         if (!awaitEnter()) {
-            story.remark("(standard input is not a terminal; removing the cluster now)");
+            runner.remark("(standard input is not a terminal; removing the cluster now)");
         }
     }
 
