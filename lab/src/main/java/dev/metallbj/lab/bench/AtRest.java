@@ -2,11 +2,11 @@ package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.RequestCounts;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;

@@ -1,9 +1,9 @@
 package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
 import java.util.List;

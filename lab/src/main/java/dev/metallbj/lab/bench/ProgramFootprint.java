@@ -1,8 +1,8 @@
 package dev.metallbj.lab.bench;
 
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -47,7 +47,8 @@ final class MeasuredFailover {
         return runner.step(
                 "Unplug " + home.name() + " while a client sends a datagram every 5 ms",
                 () -> {
-                    runner.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
+                    runner.say(
+                            "on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     Failover failover = pull();
                     Table table = new Table("TIME", "EVENT");
                     failover.moments().forEach(moment -> table.row(moment.millis() + " ms", moment.what()));

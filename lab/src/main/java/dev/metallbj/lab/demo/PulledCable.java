@@ -40,7 +40,8 @@ final class PulledCable {
                 "Unplug and reconnect " + home.name() + " " + RUNS
                         + " times while a client sends a datagram every 5 ms",
                 () -> {
-                    runner.say("on the bridge: ip link set " + home.host().port().bridgePort() + " down");
+                    runner.say(
+                            "on the bridge: ip link set " + home.host().port().bridgePort() + " down");
                     demo.showHome(probe.namespace(), probe.target().name(), home);
                     List<Duration> outages = new ArrayList<>();
                     Node successor = home;

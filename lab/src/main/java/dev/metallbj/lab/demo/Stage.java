@@ -2,10 +2,10 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
-import dev.metallbj.lab.program.Metrics;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.node.Node;
 import dev.metallbj.lab.node.ServiceHome;
+import dev.metallbj.lab.program.Metrics;
+import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.events.v1.Event;

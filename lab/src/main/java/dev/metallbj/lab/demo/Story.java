@@ -1,7 +1,7 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.demo.Screen.Style;
+import dev.metallbj.lab.program.Program;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Function;

@@ -87,9 +87,9 @@ public final class AnswerProbe implements AutoCloseable {
         if (!ip.isV4()) {
             Ndp.of(frame)
                     .filter(message -> message.target().equals(ip))
-                    .ifPresent(message -> note(message, clock.nanoTime(stamp)));
+                    .ifPresent(message -> record(message, clock.nanoTime(stamp)));
         } else {
-            ArpPacket.of(frame).ifPresent(packet -> note(packet, clock.nanoTime(stamp)));
+            ArpPacket.of(frame).ifPresent(packet -> record(packet, clock.nanoTime(stamp)));
         }
     }
 

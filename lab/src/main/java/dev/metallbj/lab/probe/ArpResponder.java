@@ -44,9 +44,9 @@ public final class ArpResponder implements AutoCloseable {
     }
 
     private void read(byte[] frame, Timestamp stamp) {
-        ArpPacket.of(frame).ifPresent(question -> {
-            boolean claim = question.senderIp().equals(ip);
-            if (!claim && !question.senderMac().equals(mac)) {
+        ArpPacket.of(frame).ifPresent(request -> {
+            boolean claim = request.senderIp().equals(ip);
+            if (!claim && !request.senderMac().equals(mac)) {
                 injector.send(new ArpPacket(
                                 request.senderMac(),
                                 mac,

@@ -52,7 +52,7 @@ public final class ArpTimer implements AutoCloseable {
     }
 
     private void read(byte[] frame, Timestamp stamp) {
-        ArpPacket.of(frame).ifPresent(packet -> note(packet, KernelClock.epochNanos(stamp)));
+        ArpPacket.of(frame).ifPresent(packet -> record(packet, KernelClock.epochNanos(stamp)));
     }
 
     private synchronized void record(ArpPacket packet, long nanos) {

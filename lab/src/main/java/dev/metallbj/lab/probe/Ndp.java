@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param sourceIp the source IP; {@code ::} in duplicate address detection
  * @param destinationIp the destination IP
  * @param type {@link #SOLICITATION} or {@link #ADVERTISEMENT}
- * @param flags a combination of {@link #SOLICITED} and {@link #OVERRIDE}; 0 in a solicitation
+ * @param flags a combination of {@link #ROUTER}, {@link #SOLICITED} and {@link #OVERRIDE}; 0 in a solicitation
  * @param target the IP that is solicited or advertised
  * @param linkLayerAddress the source (solicitation) or target (advertisement) link-layer address option, if present
  */
@@ -34,6 +34,9 @@ public record Ndp(
 
     /** The ICMPv6 type of a neighbor advertisement. */
     public static final int ADVERTISEMENT = 136;
+
+    /** The flag that marks the sender as a router. */
+    public static final int ROUTER = 0x80;
 
     /** The flag that marks a reply to a solicitation. */
     public static final int SOLICITED = 0x40;

@@ -1,9 +1,9 @@
 package dev.metallbj.lab.training;
 
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
+import dev.metallbj.lab.program.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -24,7 +24,7 @@ class HttpProbeTest {
             Socket accepted = server.accept();
             accepted.setSoLinger(true, 0); // closed by a reset
             accepted.close();
-            assertFalse(HttpProbe.neverStood(failure(client)));
+            assertFalse(HttpProbe.wasNeverEstablished(failure(client)));
         }
     }
 
@@ -35,7 +35,7 @@ class HttpProbeTest {
             closed = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
         }
         try (SocketChannel client = begin(closed)) {
-            assertTrue(HttpProbe.neverStood(failure(client)));
+            assertTrue(HttpProbe.wasNeverEstablished(failure(client)));
         }
     }
 
