@@ -156,7 +156,9 @@ class AdvisoriesTest {
 
     private void assertReason(String reason, String url) throws IOException {
         String page = page(url);
-        assertTrue(page.startsWith("# Advisories\n\nNot "), page);
+        assertTrue(
+                page.startsWith("# Advisories\n\n" + (url.isEmpty() ? "No lookup was done" : "The lookup failed")),
+                page);
         assertTrue(page.contains(reason), page);
     }
 

@@ -73,12 +73,12 @@ class PerformancePageTest {
         var figure = assertThrows(
                 IllegalArgumentException.class,
                 () -> PerformancePage.update("<!-- bench noise -->\n<!-- end -->\n", figures));
-        assertEquals("the page has a place for the figure \"noise\"; there are [arp]", figure.getMessage());
+        assertEquals("the page refers to the unknown benchmark \"noise\"; valid names: [arp]", figure.getMessage());
         var column = assertThrows(
                 IllegalArgumentException.class,
                 () -> PerformancePage.update("<!-- bench arp | p50 -->\n<!-- end -->\n", figures));
         assertTrue(String.valueOf(column.getMessage())
-                .startsWith("the page asks for the column \"p50\" of the figure \"arp\""));
+                .startsWith("the page refers to the unknown column \"p50\" of the benchmark \"arp\""));
     }
 
     /** With {@code -Ddocs.update=true} the tables are written anew from the numbers, without a measurement. */
@@ -191,6 +191,6 @@ class PerformancePageTest {
         assertTrue(Options.parse(List.of("--quick"), names).wants(arp));
         assertTrue(Options.parse(List.of("--quick", "--only=noise"), names).wants(noise));
         var unknown = assertThrows(IllegalArgumentException.class, () -> Options.parse(List.of("--only=ndp"), names));
-        assertEquals("no figure \"ndp\"; there are [arp, noise]", unknown.getMessage());
+        assertEquals("unknown benchmark \"ndp\"; valid names: [arp, noise]", unknown.getMessage());
     }
 }

@@ -70,7 +70,7 @@ class AnswerReportTest {
     @Test
     void aStoryTellsWhoAnsweredWhen() {
         assertEquals(
-                "-5-0 ms " + A + ", 5-5 ms nobody, 10-10 ms " + A + " and " + B + ", 15-15 ms " + B,
+                "-5-0 ms " + A + ", 5-5 ms no reply, 10-10 ms " + A + " and " + B + ", 15-15 ms " + B,
                 every5ms("a a - ab b").story(5 * MILLI));
     }
 
