@@ -11,12 +11,12 @@ import java.util.Locale;
  * Generates the tables of docs/development/gossip.md.
  *
  * <p>{@code make simulation} prints them, and {@code DOCS=1} writes them into the page, between the comments
- * "simulation NAME" and "end". The table "candidates" is only printed.
+ * "simulation NAME" and "end". The tables "candidates" and "sizes" are only printed.
  */
 public final class SimulationTables {
     private static final long SEED = 1;
     private static final double LOSS = 0.01;
-    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms", "sizes");
+    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms");
 
     private SimulationTables() {}
 
@@ -140,14 +140,21 @@ public final class SimulationTables {
         StringBuilder table = new StringBuilder(
                         "| members | detection p50 (s) | detection max (s) | runs | packets/s | bytes/s | max bytes/s | false deaths | memory per member (KiB) |\n")
                 .append("|---|---|---|---|---|---|---|---|---|\n");
-        for (int size : List.of(100, 1_000)) {
-            Durations times =
-                    powerCuts(Profile.FAST, size, Load.CALM, size == 100 ? 20 : 2); // a run with 1,000 takes minutes
+        for (String members :
+                System.getProperty("simulation.members", "100,1000").split(",")) {
+            int size = Integer.parseInt(members);
             long before = usedBytes();
             Simulation simulation = Simulation.started(size, Profile.FAST.parameters(), SEED);
             simulation.network().lose(LOSS);
-            Observed seen = Observed.of(simulation, Duration.ofMinutes(1));
+            Observed seen = Observed.of(simulation, Duration.ofSeconds(20));
             long each = (usedBytes() - before) / size;
+            // The hosts stay down, because a group of 1,000 needs 80 virtual seconds to settle after each restart.
+            Durations times = new Durations();
+            for (Host host : simulation.hosts().subList(0, 5)) {
+                host.cutPower();
+                times.add(simulation.untilAllBury(host, Duration.ofSeconds(30)));
+                simulation.run(Duration.ofSeconds(1));
+            }
             table.append(String.format(
                     Locale.ROOT,
                     "| %,d | %s | %s | %d | %.1f | %,.0f | %,.0f | %d | %,d |%n",
