@@ -4,12 +4,7 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.program.Program;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -78,15 +73,19 @@ public final class ManyAssignments implements Measurement {
             return lab.startController().process();
         }
 
+        /** Runs the loop with the controller's JVM flags: the main class in JAVA_OPTS precedes the script's own. */
         private Child startLoop() {
-            List<String> argv = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-            argv.addAll(controllerFlags());
-            argv.addAll(List.of("-cp", System.getProperty("java.class.path"), PlainLoop.class.getName()));
-            argv.addAll(List.of(ManyServices.NAMESPACE, FIRST_ADDRESS));
-            Command command = Command.of("plain-loop", argv)
+            Command command = Command.of(
+                            "plain-loop",
+                            List.of(Program.Kind.CONTROLLER.startScript().toString()))
                     .in(lab.segment().namespace())
                     .withEnvironment(Map.of(
+                            "JAVA_HOME",
+                            System.getProperty("java.home"),
+                            "CLASSPATH",
+                            System.getProperty("java.class.path"),
+                            "JAVA_OPTS",
+                            String.join(" ", PlainLoop.class.getName(), ManyServices.NAMESPACE, FIRST_ADDRESS),
                             "KUBECONFIG",
                             lab.apiServer().kubeconfig("controller").toString()));
             return lab.processes().start(command);
@@ -121,19 +120,5 @@ public final class ManyAssignments implements Measurement {
 
     private static double mean(List<AssignmentRace.Result> results, ToDoubleFunction<AssignmentRace.Result> value) {
         return results.stream().mapToDouble(value).average().orElseThrow();
-    }
-
-    /** Reads the JVM flags from the controller's start script. */
-    private static List<String> controllerFlags() {
-        try {
-            String script = Files.readString(Program.Kind.CONTROLLER.startScript());
-            String command = script.substring(script.indexOf("exec \"$java\""));
-            return Arrays.stream(
-                            command.substring(0, command.indexOf("${JAVA_OPTS")).split("\\s+"))
-                    .filter(word -> word.startsWith("-X") || word.startsWith("--") || word.startsWith("-Djdk."))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the controller's start script", e);
-        }
     }
 }
