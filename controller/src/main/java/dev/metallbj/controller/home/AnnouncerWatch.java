@@ -12,6 +12,7 @@ import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.Specs;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.kubernetes.model.Node;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,11 +35,11 @@ final class AnnouncerWatch implements AutoCloseable {
             "the first node to announce an IP becomes its home node, regardless of how many IPs that node"
                     + " already has";
 
-    private final Selection<SpeakerPod> speakerPods;
+    private final Selection<Pod> speakerPods;
     private final Selection<dev.metallbj.crd.L2Advertisement> allAdvertisements;
     private final Informers podWatch;
     private final Informers advertisementWatch;
-    private final ObjectCache<SpeakerPod> pods;
+    private final ObjectCache<Pod> pods;
     private final ObjectCache<dev.metallbj.crd.L2Advertisement> advertisements;
     private final Consumer<String> listener;
     private final Map<String, NodeFacts> nodes = new ConcurrentHashMap<>();
@@ -58,18 +59,16 @@ final class AnnouncerWatch implements AutoCloseable {
     /**
      * Creates the watches without starting them.
      *
-     * @param client must not be used for another watch of Pods
+     * @param client the client for the watches
      * @param namespace the controller's namespace
      * @param listener receives each node whose speaker Pod changed its readiness or version; runs on the client's
      *     thread and must not block
      */
     AnnouncerWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
-        // The client deserializes watch events into the class that is registered for their kind.
-        client.getKubernetesSerialization().registerKubernetesResource(SpeakerPod.class);
         podWatch = new Informers(client);
-        speakerPods = Selection.in(namespace, SpeakerPod.class).with(SPEAKER_SELECTOR);
-        pods = podWatch.add(speakerPods, SpeakerPod::trim, this::podChanged);
+        speakerPods = Selection.in(namespace, Pod.class).with(SPEAKER_SELECTOR);
+        pods = podWatch.add(speakerPods, Pod::trim, this::podChanged);
         advertisementWatch = new Informers(client);
         allAdvertisements = Selection.in(namespace, dev.metallbj.crd.L2Advertisement.class);
         advertisements = advertisementWatch.add(allAdvertisements, this::advertisementChanged);
@@ -139,14 +138,14 @@ final class AnnouncerWatch implements AutoCloseable {
     /** Visits every speaker Pod that is bound to a node. Any thread. */
     void forEachPod(Consumer<SpeakerInfo> reader) {
         pods.forEach(pod -> {
-            if (!pod.node().isEmpty()) {
+            if (!pod.getSpec().nodeName().isEmpty()) {
                 reader.accept(new SpeakerInfo(
                         pod.getMetadata().getName(),
-                        pod.node(),
-                        pod.version(),
+                        pod.getSpec().nodeName(),
+                        pod.speakerVersion(),
                         pod.isReady(),
-                        pod.problem(),
-                        pod.since()));
+                        pod.getStatus().waitingReason(),
+                        pod.readinessSince()));
             }
         });
     }
@@ -165,13 +164,13 @@ final class AnnouncerWatch implements AutoCloseable {
         }
     }
 
-    private void podChanged(Change<SpeakerPod> change) {
+    private void podChanged(Change<Pod> change) {
         boolean isReady =
                 change.kind() != Change.Kind.DELETED && change.object().isReady();
-        String node = change.object().node();
+        String node = change.object().getSpec().nodeName();
         String before = isReady ? readyPods.put(change.key(), node) : readyPods.remove(change.key());
         boolean isOlder = change.kind() != Change.Kind.DELETED
-                && SpeakerVersions.needsAnnotation(change.object().version());
+                && SpeakerVersions.needsAnnotation(change.object().speakerVersion());
         boolean versionChanged = isOlder ? olderPods.add(change.key()) : olderPods.remove(change.key());
         if (versionChanged || isReady != (before != null) || isReady && !node.equals(before)) {
             changed.set(true);

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.kubernetes;
 
 import dev.metallbj.election.Members;
 import dev.metallbj.runtime.kubernetes.Change;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.function.BiConsumer;
  * thread, and read by any thread.
  */
 final class MemberTable {
-    private final Map<String, PodReadiness> pods = new HashMap<>();
+    private final Map<String, Pod> pods = new HashMap<>();
     private final BiConsumer<Set<String>, Set<String>> onChange;
     private Set<String> nodes = Set.of();
     private volatile Members members = Members.EVERY_NODE;
@@ -35,7 +36,7 @@ final class MemberTable {
         return members;
     }
 
-    void accept(Change<PodReadiness> change) {
+    void accept(Change<Pod> change) {
         if (change.kind() == Change.Kind.DELETED) {
             pods.remove(change.key());
         } else {
@@ -57,11 +58,14 @@ final class MemberTable {
     private Set<String> memberNodes() {
         Set<String> ready = new HashSet<>();
         Set<String> running = new HashSet<>();
-        for (PodReadiness pod : pods.values()) {
+        for (Pod pod : pods.values()) {
+            if (!pod.getStatus().phase().equals("Running") || pod.isTerminating()) {
+                continue;
+            }
             if (pod.isReady()) {
-                ready.add(pod.node());
-            } else if (pod.isRunning()) {
-                running.add(pod.node());
+                ready.add(pod.getSpec().nodeName());
+            } else {
+                running.add(pod.getSpec().nodeName());
             }
         }
         return Set.copyOf(ready.isEmpty() ? running : ready);

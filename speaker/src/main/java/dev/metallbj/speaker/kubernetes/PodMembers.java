@@ -4,6 +4,7 @@ import dev.metallbj.election.Members;
 import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -31,7 +32,7 @@ public final class PodMembers implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final MemberTable table = new MemberTable(this::changed);
     private final Informers informers;
-    private final ObjectCache<PodReadiness> pods;
+    private final ObjectCache<Pod> pods;
     private boolean awaited;
     private long awaitedSince;
     private boolean timedOut;
@@ -39,7 +40,6 @@ public final class PodMembers implements AutoCloseable {
     /**
      * Creates the watch, which {@link #start} starts.
      *
-     * @param client a client that has no other Pod watch
      * @param labels the label selector of the speaker Pods ({@code --ml-labels}); must not be empty
      * @param onChange runs on the client's callback thread when {@link #members} has changed; must not block
      * @param nanoTime monotonic nanoseconds
@@ -55,12 +55,10 @@ public final class PodMembers implements AutoCloseable {
         this.labels = labels;
         this.onChange = onChange;
         this.nanoTime = nanoTime;
-        // Watch events are deserialized into the class that is registered for their kind.
-        client.getKubernetesSerialization().registerKubernetesResource(PodReadiness.class);
         // The other caches sync one after another, so a missing RBAC permission here would block them if they shared
         // this.
         this.informers = new Informers(client);
-        this.pods = informers.add(Selection.in(namespace, PodReadiness.class).with(labels), change -> {
+        this.pods = informers.add(Selection.in(namespace, Pod.class).with(labels), change -> {
             metrics.updated();
             table.accept(change);
         });

@@ -24,10 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * thread, and read by any thread.
  */
 final class SpeakerPodTable {
-    private static final String VERSION_LABEL = "app.kubernetes.io/version";
-
-    /** The name of the speaker container, both in MetalLB and here. */
-    private static final String CONTAINER = "speaker";
 
     private final Map<String, Candidate> candidates = new HashMap<>();
     private final Map<String, SpeakerPod> byNode = new ConcurrentHashMap<>();
@@ -75,9 +71,9 @@ final class SpeakerPodTable {
         }
         ObjectMeta metadata = pod.getMetadata();
         return Optional.of(new Candidate(
-                new SpeakerPod(node, addresses, version(pod)),
+                new SpeakerPod(node, addresses, pod.speakerVersion()),
                 status.phase().equals("Running"),
-                metadata.getDeletionTimestamp() != null,
+                pod.isTerminating(),
                 requireNonNullElse(metadata.getCreationTimestamp(), ""),
                 requireNonNullElse(metadata.getName(), "")));
     }
@@ -91,12 +87,6 @@ final class SpeakerPodTable {
             IpAddress.tryParse(status.podIP()).ifPresent(addresses::add);
         }
         return addresses;
-    }
-
-    private static String version(Pod pod) {
-        String label = requireNonNullElse(pod.getMetadata().getLabels(), Map.<String, String>of())
-                .getOrDefault(VERSION_LABEL, "");
-        return label.isEmpty() ? pod.getSpec().tag(CONTAINER) : label;
     }
 
     /**

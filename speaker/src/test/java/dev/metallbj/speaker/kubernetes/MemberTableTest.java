@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.election.Members;
 import dev.metallbj.runtime.kubernetes.Change;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -97,7 +98,7 @@ class MemberTableTest {
                 + (metadata.isEmpty() ? "" : ", " + metadata) + "}, 'spec': {'nodeName': 'node-" + name.charAt(0)
                 + "'}, 'status': {" + status + "}}";
         try {
-            PodReadiness pod = new ObjectMapper().readValue(json.replace('\'', '"'), PodReadiness.class);
+            Pod pod = new ObjectMapper().readValue(json.replace('\'', '"'), Pod.class);
             table.accept(new Change<>(kind, "metallb-system/" + name, pod));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(json, e);

@@ -1,7 +1,11 @@
 package dev.metallbj.runtime.kubernetes.model;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a Pod.
@@ -10,17 +14,49 @@ import java.util.List;
  *     unset
  * @param podIP the first of {@code podIPs}, or empty if unset
  * @param podIPs one IP per family
+ * @param ready whether the Ready condition is true
+ * @param readySince the last transition time of the Ready condition, or empty if unset
+ * @param waitingReason the reason of the first waiting container, such as {@code CrashLoopBackOff}, or empty
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record PodStatus(String phase, String podIP, List<PodIP> podIPs) {
-
+public record PodStatus(
+        String phase, String podIP, List<PodIP> podIPs, boolean ready, String readySince, String waitingReason) {
     /** The status with no fields set. */
-    public static final PodStatus EMPTY = new PodStatus("", "", List.of());
+    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "");
 
-    // Replaces null, which the deserializer passes for absent fields.
-    public PodStatus {
-        phase = Compact.text(phase);
-        podIP = Compact.text(podIP);
-        podIPs = Compact.list(podIPs);
+    @JsonCreator
+    static PodStatus parse(
+            @JsonProperty("phase") String phase,
+            @JsonProperty("podIP") String podIP,
+            @JsonProperty("podIPs") List<PodIP> podIPs,
+            @JsonProperty("conditions") List<Condition> conditions,
+            @JsonProperty("containerStatuses") List<ContainerStatus> containers) {
+        // Compact replaces null, which the deserializer passes for absent fields.
+        Optional<Condition> ready = Compact.list(conditions).stream()
+                .filter(condition -> condition.type().equals("Ready"))
+                .findFirst();
+        return new PodStatus(
+                Compact.text(phase),
+                Compact.text(podIP),
+                Compact.list(podIPs),
+                ready.filter(condition -> condition.status().equals("True")).isPresent(),
+                ready.map(Condition::lastTransitionTime).orElse(""),
+                Compact.list(containers).stream()
+                        .flatMap(container -> container.waitingReason().stream())
+                        .findFirst()
+                        .orElse(""));
     }
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record ContainerStatus(@Nullable ContainerState state) {
+        Optional<String> waitingReason() {
+            return Optional.ofNullable(state).map(ContainerState::waiting).map(Waiting::reason);
+        }
+    }
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record ContainerState(@Nullable Waiting waiting) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Waiting(@Nullable String reason) {}
 }
